@@ -62,11 +62,13 @@ public final class Cascades {
   private void compare(Relation before, CatalogSnapshot after) {
     Relation left = after.relation(before.id()).orElse(null);
     boolean owned = before instanceof SequenceDescriptor sequence && sequence.ownerTableId() != 0;
-    boolean withParent = before instanceof TableDescriptor table && table.isPartition() && after.relation(table.partitioning().parentId()).isEmpty();
-if (left == null && before instanceof RoutineDescriptor) {
+    boolean withParent =
+        before instanceof TableDescriptor table
+            && table.isPartition()
+            && after.relation(table.partitioning().parentId()).isEmpty();
+    if (left == null && before instanceof RoutineDescriptor) {
       gone.add(Dependencies.describe(before));
-    } else 
-if (left == null && !owned && !withParent) {
+    } else if (left == null && !owned && !withParent) {
       gone.add(before.kindName() + " " + name(before));
     } else if (before instanceof TableDescriptor table && left instanceof TableDescriptor rest) {
       compare(table, rest);

@@ -1,7 +1,5 @@
 package io.massifdb.ddl;
 
-import io.massifdb.ddl.partition.PartitionedTables;
-import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.SystemSchemas;
@@ -17,6 +15,7 @@ import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.Grants;
 import io.massifdb.ddl.index.IndexDefinition;
+import io.massifdb.ddl.partition.PartitionedTables;
 import io.massifdb.ddl.role.LoginOptions;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
@@ -29,6 +28,7 @@ import io.massifdb.ddl.type.TypeDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -63,7 +63,9 @@ public final class DdlStatements {
   private DdlStatements() {}
 
   public static SchemaChange createTable(Statement.CreateTable statement, DdlContext context) {
-    return statement.partitions().equals(PartitionClauses.NONE) ? TableDefinition.create(ColumnTypes.resolved(statement, context), context) : PartitionedTables.create(statement, context);
+    return statement.partitions().equals(PartitionClauses.NONE)
+        ? TableDefinition.create(ColumnTypes.resolved(statement, context), context)
+        : PartitionedTables.create(statement, context);
   }
 
   public static SchemaChange defineType(Statement.DefineType statement, DdlContext context) {

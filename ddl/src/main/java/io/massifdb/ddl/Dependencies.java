@@ -1,8 +1,5 @@
 package io.massifdb.ddl;
 
-import io.massifdb.ddl.partition.PartitionUpkeep;
-import io.massifdb.catalog.partition.PartitionTree;
-import java.util.TreeSet;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -13,12 +10,15 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.type.TypeDrops;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What else goes when a relation goes: definitions that refer to it, sequences that belong to it.
@@ -43,7 +43,10 @@ public final class Dependencies {
     CatalogSnapshot catalog = context.catalog();
     List<Relation> gone = new ArrayList<>(List.of(relation));
     gone.addAll(catalog.ownedSequences(relation.id()));
-    List<TableDescriptor> tables = relation instanceof TableDescriptor table ? PartitionTree.subtree(catalog, table) : List.of();
+    List<TableDescriptor> tables =
+        relation instanceof TableDescriptor table
+            ? PartitionTree.subtree(catalog, table)
+            : List.of();
     for (TableDescriptor partition : tables.stream().skip(1).toList()) {
       gone.add(partition);
       gone.addAll(catalog.ownedSequences(partition.id()));
@@ -52,8 +55,10 @@ public final class Dependencies {
       requireNoDependents(gone, leaving, catalog);
     }
     if (relation instanceof TableDescriptor table) {
-      for (TableDescriptor each : referencedThrough(gone, catalog)) { catalog = withoutReferencesTo(each, 0, catalog); }
- catalog = PartitionUpkeep.unlinked(table, catalog);
+      for (TableDescriptor each : referencedThrough(gone, catalog)) {
+        catalog = withoutReferencesTo(each, 0, catalog);
+      }
+      catalog = PartitionUpkeep.unlinked(table, catalog);
     } else if (relation instanceof SequenceDescriptor sequence) {
       catalog = withoutOwned(sequence, catalog);
     }
@@ -74,8 +79,10 @@ public final class Dependencies {
       List<Relation> gone, Set<Long> leaving, CatalogSnapshot catalog) {
     Relation relation = gone.getFirst();
     Set<Long> all = new TreeSet<>(leaving);
- gone.forEach(it -> all.add(it.id()));
- for (TableDescriptor table : referencedThrough(gone, catalog)) { requireNoReferences(table, all, catalog); }
+    gone.forEach(it -> all.add(it.id()));
+    for (TableDescriptor table : referencedThrough(gone, catalog)) {
+      requireNoReferences(table, all, catalog);
+    }
     List<String> lines = new ArrayList<>();
     for (Relation each : gone) {
       List<Definition> dependents =
@@ -104,11 +111,17 @@ public final class Dependencies {
         : relation.kindName() + " " + relation.name();
   }
 
-  /** The tables whose foreign keys may refer to rows of these: they, and those that they are partitions of. */
-  private static List<TableDescriptor> referencedThrough(List<Relation> gone, CatalogSnapshot catalog) {
+  /**
+   * The tables whose foreign keys may refer to rows of these: they, and those that they are
+   * partitions of.
+   */
+  private static List<TableDescriptor> referencedThrough(
+      List<Relation> gone, CatalogSnapshot catalog) {
     List<TableDescriptor> tables = new ArrayList<>();
     for (Relation each : gone) {
-      if (each instanceof TableDescriptor table) { tables.addAll(tables.isEmpty() ? PartitionTree.lineage(catalog, table) : List.of(table)); }
+      if (each instanceof TableDescriptor table) {
+        tables.addAll(tables.isEmpty() ? PartitionTree.lineage(catalog, table) : List.of(table));
+      }
     }
     return tables;
   }

@@ -1,12 +1,9 @@
 package io.massifdb.execution;
 
-import io.massifdb.execution.write.LeafWriters;
-import io.massifdb.execution.write.PartitionedWriteOperator;
-import io.massifdb.execution.operator.AppendOperator;
-import io.massifdb.execution.operator.scan.LockPartitionRowsOperator;
 import io.massifdb.execution.flow.BroadcastOperator;
 import io.massifdb.execution.flow.GatherOperator;
 import io.massifdb.execution.flow.ShuffledGatherOperator;
+import io.massifdb.execution.operator.AppendOperator;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.CteRows;
 import io.massifdb.execution.operator.FunctionScanOperator;
@@ -35,6 +32,7 @@ import io.massifdb.execution.operator.join.NestedLoopJoinOperator;
 import io.massifdb.execution.operator.join.SpillingHashJoin;
 import io.massifdb.execution.operator.scan.InvertedScanOperator;
 import io.massifdb.execution.operator.scan.KeyLookupOperator;
+import io.massifdb.execution.operator.scan.LockPartitionRowsOperator;
 import io.massifdb.execution.operator.scan.LockRowsOperator;
 import io.massifdb.execution.operator.scan.LookupInput;
 import io.massifdb.execution.operator.scan.PointGetOperator;
@@ -49,6 +47,8 @@ import io.massifdb.execution.write.ConflictUpdate;
 import io.massifdb.execution.write.DeleteOperator;
 import io.massifdb.execution.write.InsertOperator;
 import io.massifdb.execution.write.InsteadOfOperator;
+import io.massifdb.execution.write.LeafWriters;
+import io.massifdb.execution.write.PartitionedWriteOperator;
 import io.massifdb.execution.write.StepRows;
 import io.massifdb.execution.write.StepsOperator;
 import io.massifdb.execution.write.TargetRows;
@@ -167,10 +167,11 @@ public final class OperatorFactory {
           new KeyLookupOperator(lookup, create(lookup.input()), context.data(), scope);
       case PhysicalPlan.LockRows lock ->
           new LockRowsOperator(lock, create(lock.input()), context.data(), scope);
-      case PhysicalPlan.LockPartitionRows lock -> new LockPartitionRowsOperator(lock, create(lock.input()), context.data(), scope);
-case PhysicalPlan.Append append -> new AppendOperator(append, this::create, scope);
-case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
-case SystemTableScan scan -> new SystemTableOperator(scan, context);
+      case PhysicalPlan.LockPartitionRows lock ->
+          new LockPartitionRowsOperator(lock, create(lock.input()), context.data(), scope);
+      case PhysicalPlan.Append append -> new AppendOperator(append, this::create, scope);
+      case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
+      case SystemTableScan scan -> new SystemTableOperator(scan, context);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
       case Values values -> new ValuesOperator(values, scope);
       case Compute compute when RowByRowOperator.isNeededFor(compute) ->
@@ -287,7 +288,8 @@ case SystemTableScan scan -> new SystemTableOperator(scan, context);
       plan.targets().forEach(target -> changed.addWriter(target.table(), part));
       context.references().checkAtEnd(plan.table().tableId());
     }
-    return new PartitionedWriteOperator(plan, create(plan.input()), new LeafWriters(this), changed, context);
+    return new PartitionedWriteOperator(
+        plan, create(plan.input()), new LeafWriters(this), changed, context);
   }
 
   private TargetRows targets(PhysicalPlan.Mutation plan) {

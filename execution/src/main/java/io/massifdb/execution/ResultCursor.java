@@ -90,7 +90,7 @@ public final class ResultCursor implements AutoCloseable {
             case MERGE -> "MERGE " + rowCount();
           };
       case PhysicalPlan.PartitionedWrite write -> tag(write.statement());
-case PhysicalPlan.Insert _ -> "INSERT 0 " + rowCount();
+      case PhysicalPlan.Insert _ -> "INSERT 0 " + rowCount();
       case PhysicalPlan.Update _ -> "UPDATE " + rowCount();
       case PhysicalPlan.Delete _ -> "DELETE " + rowCount();
       default -> "SELECT " + rowCount();

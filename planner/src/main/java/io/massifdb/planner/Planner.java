@@ -1,11 +1,11 @@
 package io.massifdb.planner;
 
-import io.massifdb.planner.dml.PartitionWrites;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.Expression;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.dml.DmlPlanner;
+import io.massifdb.planner.dml.PartitionWrites;
 import io.massifdb.planner.join.JoinOrder;
 import io.massifdb.planner.metadata.Metadata;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -59,9 +59,12 @@ public final class Planner {
     QueryPlanner queries = new QueryPlanner(catalog, statistics, settings, cluster, trace);
     return switch (statement) {
       case BoundStatement.Select select -> queries.plan(select.query());
-      case BoundStatement.Insert insert -> PartitionWrites.of(insert, new DmlPlanner(queries).insert(insert), queries);
-      case BoundStatement.Update update -> PartitionWrites.of(update, new DmlPlanner(queries).update(update), queries);
-      case BoundStatement.Delete delete -> PartitionWrites.of(delete, new DmlPlanner(queries).delete(delete), queries);
+      case BoundStatement.Insert insert ->
+          PartitionWrites.of(insert, new DmlPlanner(queries).insert(insert), queries);
+      case BoundStatement.Update update ->
+          PartitionWrites.of(update, new DmlPlanner(queries).update(update), queries);
+      case BoundStatement.Delete delete ->
+          PartitionWrites.of(delete, new DmlPlanner(queries).delete(delete), queries);
       case BoundStatement.WithSteps _ -> throw new AssertionError("planned above");
     };
   }

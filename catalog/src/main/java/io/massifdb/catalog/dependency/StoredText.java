@@ -41,7 +41,9 @@ public final class StoredText {
   }
 
   /// The text, to stand within another.
-  public static String withoutMark(String text) { return text.replace(RESOLVED, ""); }
+  public static String withoutMark(String text) {
+    return text.replace(RESOLVED, "");
+  }
 
   /// False for a text as its author wrote it.
   public static boolean isResolved(String text) {

@@ -27,7 +27,10 @@ public final class DescriptorIdCodec {
           "owner_table_id",
           "function_id",
           "owned_sequence_id",
-          "referenced_table_id", "table_id", "parent_id", "parent_oid",
+          "referenced_table_id",
+          "table_id",
+          "parent_id",
+          "parent_oid",
           "publication_id",
           "source",
           "target");

@@ -1,13 +1,13 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.expression.codec.RowColumn;
-import java.util.Collections;
 import io.massifdb.expression.codec.RowCodec;
-import java.util.List;
-import java.util.HexFormat;
-import io.massifdb.expression.type.SqlType;
-import org.jspecify.annotations.Nullable;
+import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.type.SqlType;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Which rows of its parent a partition holds.
 public sealed interface PartitionBound {
@@ -22,7 +22,11 @@ public sealed interface PartitionBound {
   record Hash(int modulus, int remainder) implements PartitionBound {}
 
   /// In their order.
-  enum Limit { MINVALUE, VALUE, MAXVALUE }
+  enum Limit {
+    MINVALUE,
+    VALUE,
+    MAXVALUE
+  }
 
   /// A value of a key column. It is kept as a row keeps it, so that it outlasts the renaming of an
   /// enum's label.
@@ -36,7 +40,9 @@ public sealed interface PartitionBound {
 
     /// Null for NULL and for the limits.
     public @Nullable Object datum(SqlType type) {
-      return limit == Limit.VALUE ? RowCodec.decode(layout(type), HexFormat.of().parseHex(row))[0] : null;
+      return limit == Limit.VALUE
+          ? RowCodec.decode(layout(type), HexFormat.of().parseHex(row))[0]
+          : null;
     }
 
     private static RowLayout layout(SqlType type) {

@@ -1,8 +1,8 @@
 package io.massifdb.catalog.descriptor;
 
+import io.massifdb.expression.collect.Each;
 import java.util.Collections;
 import java.util.List;
-import io.massifdb.expression.collect.Each;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// @param keyColumnIds of an expression the hidden generated column that computes it
 /// @param parentId 0 unless the table is a partition
 /// @param parentIndexes from the oid of an index to that of the parent's index which it is part of
-public record Partitioning(@Nullable Strategy strategy, List<Integer> keyColumnIds, List<Partition> partitions, long parentId, Map<Long, Long> parentIndexes) {
+public record Partitioning(
+    @Nullable Strategy strategy,
+    List<Integer> keyColumnIds,
+    List<Partition> partitions,
+    long parentId,
+    Map<Long, Long> parentIndexes) {
   public static final Partitioning NONE = new Partitioning(null, List.of(), List.of(), 0, Map.of());
 
   /// The hidden column of a partitioned table that tells in which partition a row lies.
@@ -24,7 +29,11 @@ public record Partitioning(@Nullable Strategy strategy, List<Integer> keyColumnI
   public static final String ROW_ID = "........rowid........";
 
   /// What follows PARTITION BY.
-  public enum Strategy { RANGE, LIST, HASH }
+  public enum Strategy {
+    RANGE,
+    LIST,
+    HASH
+  }
 
   public record Partition(long tableId, PartitionBound bound) {}
 
@@ -61,6 +70,10 @@ public record Partitioning(@Nullable Strategy strategy, List<Integer> keyColumnI
   }
 
   public PartitionBound boundOf(long tableId) {
-    return partitions.stream().filter(it -> it.tableId() == tableId).findFirst().orElseThrow().bound();
+    return partitions.stream()
+        .filter(it -> it.tableId() == tableId)
+        .findFirst()
+        .orElseThrow()
+        .bound();
   }
 }

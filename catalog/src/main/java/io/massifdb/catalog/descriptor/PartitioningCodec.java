@@ -1,37 +1,52 @@
 package io.massifdb.catalog.descriptor;
 
+import com.google.protobuf.ByteString;
+import io.massifdb.catalog.proto.CatalogProto.Partitions;
 import io.massifdb.expression.collect.Each;
-import java.util.List;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import io.massifdb.catalog.proto.CatalogProto.Partitions;
-import com.google.protobuf.ByteString;
 
 /// The part of [DescriptorCodec] about partitions.
 final class PartitioningCodec {
   private PartitioningCodec() {}
 
   static Partitions encode(Partitioning partitioning) {
-    Partitions.Builder message = Partitions.newBuilder().addAllKeyColumnIds(partitioning.keyColumnIds()).setParentId(partitioning.parentId());
+    Partitions.Builder message =
+        Partitions.newBuilder()
+            .addAllKeyColumnIds(partitioning.keyColumnIds())
+            .setParentId(partitioning.parentId());
     if (partitioning.strategy() != null) {
       message.setStrategy(Partitions.Strategy.valueOf(partitioning.strategy().name()));
     }
-    partitioning.parentIndexes().forEach((own, parent) -> message.addParentIndexesBuilder().setOid(own).setParentOid(parent));
+    partitioning
+        .parentIndexes()
+        .forEach(
+            (own, parent) -> message.addParentIndexesBuilder().setOid(own).setParentOid(parent));
     for (Partitioning.Partition partition : partitioning.partitions()) {
-      Partitions.Partition.Builder stored = message.addPartitionsBuilder().setTableId(partition.tableId());
+      Partitions.Partition.Builder stored =
+          message.addPartitionsBuilder().setTableId(partition.tableId());
       switch (partition.bound()) {
         case PartitionBound.Default _ -> {}
         case PartitionBound.In in -> stored.addAllValues(encode(in.values()));
-        case PartitionBound.Range range -> stored.addAllFrom(encode(range.from())).addAllTo(encode(range.to()));
-        case PartitionBound.Hash hash -> stored.setModulus(hash.modulus()).setRemainder(hash.remainder());
+        case PartitionBound.Range range ->
+            stored.addAllFrom(encode(range.from())).addAllTo(encode(range.to()));
+        case PartitionBound.Hash hash ->
+            stored.setModulus(hash.modulus()).setRemainder(hash.remainder());
       }
     }
     return message.build();
   }
 
   private static List<Partitions.Value> encode(List<PartitionBound.Value> values) {
-    return Each.map(values, it -> Partitions.Value.newBuilder().setLimit(Partitions.Value.Limit.valueOf(it.limit().name())).setRow(ByteString.copyFrom(HexFormat.of().parseHex(it.row()))).build());
+    return Each.map(
+        values,
+        it ->
+            Partitions.Value.newBuilder()
+                .setLimit(Partitions.Value.Limit.valueOf(it.limit().name()))
+                .setRow(ByteString.copyFrom(HexFormat.of().parseHex(it.row())))
+                .build());
   }
 
   static Partitioning decode(Partitions message) {
@@ -40,8 +55,11 @@ final class PartitioningCodec {
     return new Partitioning(
         message.hasStrategy() ? Partitioning.Strategy.valueOf(message.getStrategy().name()) : null,
         message.getKeyColumnIdsList(),
-        Each.map(message.getPartitionsList(), it -> new Partitioning.Partition(it.getTableId(), bound(it))),
-        message.getParentId(), parentIndexes);
+        Each.map(
+            message.getPartitionsList(),
+            it -> new Partitioning.Partition(it.getTableId(), bound(it))),
+        message.getParentId(),
+        parentIndexes);
   }
 
   private static PartitionBound bound(Partitions.Partition stored) {
@@ -51,10 +69,17 @@ final class PartitioningCodec {
     if (stored.getFromCount() > 0) {
       return new PartitionBound.Range(decode(stored.getFromList()), decode(stored.getToList()));
     }
-    return stored.getModulus() > 0 ? new PartitionBound.Hash(stored.getModulus(), stored.getRemainder()) : new PartitionBound.Default();
+    return stored.getModulus() > 0
+        ? new PartitionBound.Hash(stored.getModulus(), stored.getRemainder())
+        : new PartitionBound.Default();
   }
 
   private static List<PartitionBound.Value> decode(List<Partitions.Value> values) {
-    return Each.map(values, it -> new PartitionBound.Value(PartitionBound.Limit.valueOf(it.getLimit().name()), HexFormat.of().formatHex(it.getRow().toByteArray())));
+    return Each.map(
+        values,
+        it ->
+            new PartitionBound.Value(
+                PartitionBound.Limit.valueOf(it.getLimit().name()),
+                HexFormat.of().formatHex(it.getRow().toByteArray())));
   }
 }

@@ -10,16 +10,25 @@ import java.util.TreeSet;
 ///
 /// @param id its oid
 /// @param schemas those of FOR TABLES IN SCHEMA; a schema that was dropped may still be listed
-/// @param viaRoot whether rows of partitions are sent as those of the highest table above them that it includes
+/// @param viaRoot whether rows of partitions are sent as those of the highest table above them that
+///   it includes
 public record Publication(
     long id,
     String name,
     String owner,
     boolean allTables,
     Set<Action> actions,
-    List<InSchema> schemas, boolean viaRoot) {
- public Publication(long id, String name, String owner, boolean allTables, Set<Action> actions, List<InSchema> schemas) { this(id, name, owner, allTables, actions, schemas, false); }
-
+    List<InSchema> schemas,
+    boolean viaRoot) {
+  public Publication(
+      long id,
+      String name,
+      String owner,
+      boolean allTables,
+      Set<Action> actions,
+      List<InSchema> schemas) {
+    this(id, name, owner, allTables, actions, schemas, false);
+  }
 
   /// The kinds of changes that the option `publish` chooses from.
   public enum Action {
@@ -54,7 +63,10 @@ public record Publication(
   }
 
   public Publication withSchemas(List<InSchema> newSchemas) {
-    return new Publication(id, name, owner, allTables, actions, newSchemas, viaRoot); }
+    return new Publication(id, name, owner, allTables, actions, newSchemas, viaRoot);
+  }
 
-public Publication withViaRoot(boolean newViaRoot) { return new Publication(id, name, owner, allTables, actions, schemas, newViaRoot); }
+  public Publication withViaRoot(boolean newViaRoot) {
+    return new Publication(id, name, owner, allTables, actions, schemas, newViaRoot);
+  }
 }

@@ -16,7 +16,8 @@ final class ReplicationCodec {
             .setId(publication.id())
             .setName(publication.name())
             .setOwner(publication.owner())
-            .setAllTables(publication.allTables()).setViaRoot(publication.viaRoot());
+            .setAllTables(publication.allTables())
+            .setViaRoot(publication.viaRoot());
     for (Publication.Action action : publication.actions()) {
       message.addActions(CatalogProto.Publication.Action.valueOf(action.name()));
     }
@@ -33,9 +34,8 @@ final class ReplicationCodec {
         message.getOwner(),
         message.getAllTables(),
         Set.copyOf(map(message.getActionsList(), it -> Publication.Action.valueOf(it.name()))),
-        map(
-            message.getSchemasList(),
-            it -> new Publication.InSchema(it.getId(), it.getSchemaId())), message.getViaRoot());
+        map(message.getSchemasList(), it -> new Publication.InSchema(it.getId(), it.getSchemaId())),
+        message.getViaRoot());
   }
 
   static CatalogProto.Replication encode(TableReplication replication) {

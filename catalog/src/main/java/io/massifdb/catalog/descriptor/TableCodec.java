@@ -48,8 +48,10 @@ final class TableCodec {
     if (!properties.security().equals(RowSecurity.NONE)) {
       message.setSecurity(RowSecurityCodec.encode(properties.security()));
     }
-    if (!table.partitioning().equals(Partitioning.NONE)) { message.setPartitions(PartitioningCodec.encode(table.partitioning())); }
-if (!properties.zone().isInherited()) {
+    if (!table.partitioning().equals(Partitioning.NONE)) {
+      message.setPartitions(PartitioningCodec.encode(table.partitioning()));
+    }
+    if (!properties.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(properties.zone()));
     }
     if (!properties.replication().equals(TableReplication.NONE)) {
@@ -88,7 +90,8 @@ if (!properties.zone().isInherited()) {
             RowSecurityCodec.decode(table.getSecurity()),
             TriggerCodec.decode(table.getTriggers()),
             ReplicationCodec.decode(table.getReplication()),
-            ZoneCodec.decode(table.getZone()), PartitioningCodec.decode(table.getPartitions())));
+            ZoneCodec.decode(table.getZone()),
+            PartitioningCodec.decode(table.getPartitions())));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {

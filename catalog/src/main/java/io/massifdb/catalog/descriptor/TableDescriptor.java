@@ -157,7 +157,8 @@ public record TableDescriptor(
         && primary.equals(other.primary)
         && checks.equals(other.checks)
         && triggers().equals(other.triggers())
-        && foreignKeys.equals(other.foreignKeys) && partitioning().routesAs(other.partitioning());
+        && foreignKeys.equals(other.foreignKeys)
+        && partitioning().routesAs(other.partitioning());
   }
 
   /// The columns that statements can name, the hidden ones included.
@@ -345,14 +346,22 @@ public record TableDescriptor(
     return edit(copy -> copy.properties = newProperties);
   }
 
-  public Partitioning partitioning() { return properties.partitioning(); }
+  public Partitioning partitioning() {
+    return properties.partitioning();
+  }
 
-  public TableDescriptor withPartitioning(Partitioning partitioning) { return withProperties(properties.withPartitioning(partitioning)); }
+  public TableDescriptor withPartitioning(Partitioning partitioning) {
+    return withProperties(properties.withPartitioning(partitioning));
+  }
 
   /// Whether its rows lie in its partitions. Its own indexes have no entries then.
-  public boolean isPartitioned() { return partitioning().strategy() != null; }
+  public boolean isPartitioned() {
+    return partitioning().strategy() != null;
+  }
 
-  public boolean isPartition() { return partitioning().parentId() != 0; }
+  public boolean isPartition() {
+    return partitioning().parentId() != 0;
+  }
 
   public TableDescriptor withSchema(long newSchemaId) {
     return edit(copy -> copy.schemaId = newSchemaId);

@@ -29,7 +29,8 @@ public record TableProperties(
     RowSecurity security,
     TableTriggers triggers,
     TableReplication replication,
-    ZoneConfiguration zone, Partitioning partitioning) {
+    ZoneConfiguration zone,
+    Partitioning partitioning) {
   public static final TableProperties NONE =
       new TableProperties(
           OnCommit.KEEP,
@@ -40,7 +41,8 @@ public record TableProperties(
           RowSecurity.NONE,
           TableTriggers.NONE,
           TableReplication.NONE,
-          ZoneConfiguration.INHERITED, Partitioning.NONE);
+          ZoneConfiguration.INHERITED,
+          Partitioning.NONE);
 
   /// Of a release before triggers.
   TableProperties(
@@ -60,7 +62,8 @@ public record TableProperties(
         RowSecurity.NONE,
         TableTriggers.NONE,
         replication,
-        zone, Partitioning.NONE);
+        zone,
+        Partitioning.NONE);
   }
 
   public TableProperties {
@@ -115,7 +118,8 @@ public record TableProperties(
         security,
         triggers,
         replication,
-        zone, partitioning);
+        zone,
+        partitioning);
   }
 
   public TableProperties withSecurity(RowSecurity newSecurity) {
@@ -138,9 +142,11 @@ public record TableProperties(
     return edit(copy -> copy.privileges = newPrivileges);
   }
 
-  public TableProperties withPartitioning(Partitioning newPartitioning) { return edit(copy -> copy.partitioning = newPartitioning); }
+  public TableProperties withPartitioning(Partitioning newPartitioning) {
+    return edit(copy -> copy.partitioning = newPartitioning);
+  }
 
-public TableProperties withZone(ZoneConfiguration newZone) {
+  public TableProperties withZone(ZoneConfiguration newZone) {
     return edit(copy -> copy.zone = newZone);
   }
 
@@ -163,7 +169,8 @@ public TableProperties withZone(ZoneConfiguration newZone) {
     RowSecurity security;
     TableTriggers triggers;
     TableReplication replication;
-    ZoneConfiguration zone; Partitioning partitioning;
+    ZoneConfiguration zone;
+    Partitioning partitioning;
 
     Builder(TableProperties from) {
       onCommit = from.onCommit;
@@ -174,7 +181,8 @@ public TableProperties withZone(ZoneConfiguration newZone) {
       security = from.security;
       triggers = from.triggers;
       replication = from.replication;
-      zone = from.zone; partitioning = from.partitioning;
+      zone = from.zone;
+      partitioning = from.partitioning;
     }
 
     TableProperties build() {
@@ -187,7 +195,8 @@ public TableProperties withZone(ZoneConfiguration newZone) {
           security,
           triggers,
           replication,
-          zone, partitioning);
+          zone,
+          partitioning);
     }
   }
 }

@@ -1,27 +1,25 @@
 package io.massifdb.catalog.partition;
 
 import static java.util.Objects.requireNonNull;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.PartitionBound;
-import java.util.ArrayList;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.expression.collect.Each;
+
 import io.massifdb.catalog.CatalogSnapshot;
-import java.util.List;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.dependency.StoredText;
-import io.massifdb.expression.type.SqlType;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.PartitionBound;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The condition that the rows of a partition satisfy, as SQL over the columns of one table of the
 /// tree. It is never NULL.
 public final class PartitionConstraint {
-  
-
-  
 
   private final TableDescriptor parent;
   private final List<SqlType> types;
@@ -31,11 +29,16 @@ public final class PartitionConstraint {
   public PartitionConstraint(TableDescriptor parent, TableDescriptor table) {
     this.parent = parent;
     this.types = PartitionScheme.of(parent).types();
-    this.keys = Each.map(parent.partitioning().keyColumnIds(), id -> PartitionTree.text(parent, key(parent.column(id)), table));
+    this.keys =
+        Each.map(
+            parent.partitioning().keyColumnIds(),
+            id -> PartitionTree.text(parent, key(parent.column(id)), table));
   }
 
   private static String key(ColumnDescriptor column) {
-    return column.hidden() ? "(" + StoredText.withoutMark(requireNonNull(column.defaultSql())) + ")" : StoredText.column(column.id());
+    return column.hidden()
+        ? "(" + StoredText.withoutMark(requireNonNull(column.defaultSql())) + ")"
+        : StoredText.column(column.id());
   }
 
   /// Of a table, with those of its ancestors; null when any row will do.
@@ -58,7 +61,9 @@ public final class PartitionConstraint {
       case PartitionBound.Default _ -> rest();
       case PartitionBound.In in -> in(in.values());
       case PartitionBound.Range range -> notNull() + " AND " + range(range);
-      case PartitionBound.Hash hash -> "pg_catalog.satisfies_hash_partition('%d'::oid, %d, %d, %s)".formatted(parent.id(), hash.modulus(), hash.remainder(), String.join(", ", keys));
+      case PartitionBound.Hash hash ->
+          "pg_catalog.satisfies_hash_partition('%d'::oid, %d, %d, %s)"
+              .formatted(parent.id(), hash.modulus(), hash.remainder(), String.join(", ", keys));
     };
   }
 
@@ -75,7 +80,9 @@ public final class PartitionConstraint {
     if (!values.isEmpty()) {
       return "NOT (" + in(values) + ")";
     }
-    return ranges.isEmpty() ? null : "NOT (" + notNull() + " AND (" + String.join(" OR ", ranges) + "))";
+    return ranges.isEmpty()
+        ? null
+        : "NOT (" + notNull() + " AND (" + String.join(" OR ", ranges) + "))";
   }
 
   private String notNull() {
@@ -84,18 +91,30 @@ public final class PartitionConstraint {
 
   private String in(List<PartitionBound.Value> values) {
     String key = keys.getFirst();
-    List<String> literals = values.stream().filter(it -> it.datum(types.getFirst()) != null).map(it -> literal(it, 0)).toList();
+    List<String> literals =
+        values.stream()
+            .filter(it -> it.datum(types.getFirst()) != null)
+            .map(it -> literal(it, 0))
+            .toList();
     if (literals.isEmpty()) {
       return key + " IS NULL";
     }
-    String listed = key + (literals.size() == 1 ? " = " + literals.getFirst() : " IN (" + String.join(", ", literals) + ")");
-    return literals.size() < values.size() ? "(" + key + " IS NULL OR " + listed + ")" : notNull() + " AND " + listed;
+    String listed =
+        key
+            + (literals.size() == 1
+                ? " = " + literals.getFirst()
+                : " IN (" + String.join(", ", literals) + ")");
+    return literals.size() < values.size()
+        ? "(" + key + " IS NULL OR " + listed + ")"
+        : notNull() + " AND " + listed;
   }
 
   private String range(PartitionBound.Range range) {
     List<String> parts = new ArrayList<>();
     int column = 0;
-    for (; column < keys.size() - 1 && range.from().get(column).equals(range.to().get(column)); column++) {
+    for (;
+        column < keys.size() - 1 && range.from().get(column).equals(range.to().get(column));
+        column++) {
       parts.add(keys.get(column) + " = " + literal(range.from().get(column), column));
     }
     if (range.from().get(column).limit() == PartitionBound.Limit.VALUE) {
@@ -111,9 +130,11 @@ public final class PartitionConstraint {
   private String beyond(List<PartitionBound.Value> end, int column, String side) {
     String key = keys.get(column);
     String value = literal(end.get(column), column);
-    PartitionBound.Limit next = column + 1 < end.size() ? end.get(column + 1).limit() : PartitionBound.Limit.MINVALUE;
+    PartitionBound.Limit next =
+        column + 1 < end.size() ? end.get(column + 1).limit() : PartitionBound.Limit.MINVALUE;
     if (next == PartitionBound.Limit.VALUE) {
-      return "(%1$s %2$s %3$s OR (%1$s = %3$s AND %4$s))".formatted(key, side, value, beyond(end, column + 1, side));
+      return "(%1$s %2$s %3$s OR (%1$s = %3$s AND %4$s))"
+          .formatted(key, side, value, beyond(end, column + 1, side));
     }
     boolean inclusive = side.equals(">") == (next == PartitionBound.Limit.MINVALUE);
     return key + " " + side + (inclusive ? "= " : " ") + value;
@@ -122,6 +143,7 @@ public final class PartitionConstraint {
   /// Without a type: it takes that of the key.
   private String literal(PartitionBound.Value value, int column) {
     SqlType type = types.get(column);
-    return Quoting.literal(TextFormat.format(requireNonNull(value.datum(type)), type, EvaluationContext.NONE));
+    return Quoting.literal(
+        TextFormat.format(requireNonNull(value.datum(type)), type, EvaluationContext.NONE));
   }
 }

@@ -1,27 +1,28 @@
 package io.massifdb.catalog.partition;
 
 import static java.util.Objects.requireNonNull;
-import java.util.concurrent.ConcurrentMap;
-import java.util.Collections;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.PartitionBound;
-import java.util.ArrayList;
-import java.util.NavigableMap;
-import io.massifdb.expression.codec.PartitionHash;
+
 import com.google.common.collect.MapMaker;
+import io.massifdb.catalog.descriptor.PartitionBound;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.Partitioning.Partition;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.codec.PartitionHash;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import io.massifdb.expression.collect.Each;
-import java.util.Objects;
 import java.util.List;
-import java.util.BitSet;
 import java.util.Map;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.catalog.descriptor.Partitioning;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
-import io.massifdb.catalog.descriptor.Partitioning.Partition;
-import io.massifdb.expression.type.Comparisons;
 
 /// The bounds of one partitioned table, ready to be searched. Partitions are numbered from 0 in the
 /// order of their bounds, the default partition last. Immutable.
@@ -30,7 +31,8 @@ public final class PartitionScheme {
   public static final int NONE = -1;
 
   /// By the identity of descriptors, which never change.
-  private static final ConcurrentMap<TableDescriptor, PartitionScheme> SCHEMES = new MapMaker().weakKeys().makeMap();
+  private static final ConcurrentMap<TableDescriptor, PartitionScheme> SCHEMES =
+      new MapMaker().weakKeys().makeMap();
 
   private final Partitioning.Strategy strategy;
   private final List<SqlType> types;
@@ -67,7 +69,10 @@ public final class PartitionScheme {
   private void add(PartitionBound bound, int partition) {
     switch (bound) {
       case PartitionBound.Default _ -> ofRest = partition;
-      case PartitionBound.Hash hash -> remainders.computeIfAbsent(hash.modulus(), _ -> new HashMap<>()).put(hash.remainder(), partition);
+      case PartitionBound.Hash hash ->
+          remainders
+              .computeIfAbsent(hash.modulus(), _ -> new HashMap<>())
+              .put(hash.remainder(), partition);
       case PartitionBound.Range range -> add(place(range.from()), place(range.to()), partition);
       case PartitionBound.In in -> {
         for (PartitionBound.Value value : in.values()) {
@@ -107,7 +112,9 @@ public final class PartitionScheme {
         return order;
       }
     }
-    return Integer.compare(left.values.size() > common ? 0 : left.after ? 1 : -1, right.values.size() > common ? 0 : right.after ? 1 : -1);
+    return Integer.compare(
+        left.values.size() > common ? 0 : left.after ? 1 : -1,
+        right.values.size() > common ? 0 : right.after ? 1 : -1);
   }
 
   public Partitioning.Strategy strategy() {
@@ -142,12 +149,15 @@ public final class PartitionScheme {
     }
     Place place = new Place(values, false);
     Map.Entry<Place, Extent> before = extents.floorEntry(place);
-    return before != null && compare(place, before.getValue().to) < 0 ? before.getValue().partition : ofRest;
+    return before != null && compare(place, before.getValue().to) < 0
+        ? before.getValue().partition
+        : ofRest;
   }
 
   private int ofHash(long hash) {
     for (Map.Entry<Integer, Map<Integer, Integer>> modulus : remainders.entrySet()) {
-      Integer partition = modulus.getValue().get((int) Long.remainderUnsigned(hash, modulus.getKey()));
+      Integer partition =
+          modulus.getValue().get((int) Long.remainderUnsigned(hash, modulus.getKey()));
       if (partition != null) {
         return partition;
       }
@@ -181,22 +191,33 @@ public final class PartitionScheme {
   /// The partitions with a further one, which overlaps none of them, at its place in the order.
   public List<Partition> with(Partition added) {
     List<Partition> all = new ArrayList<>(partitions);
-    int place = Collections.binarySearch(all, added, Comparator.comparing(Partition::bound, this::compareBounds));
+    int place =
+        Collections.binarySearch(
+            all, added, Comparator.comparing(Partition::bound, this::compareBounds));
     all.add(place < 0 ? -place - 1 : place, added);
     return all;
   }
 
   private int compareBounds(PartitionBound left, PartitionBound right) {
     return left instanceof PartitionBound.Hash one && right instanceof PartitionBound.Hash other
-        ? Comparator.comparingInt(PartitionBound.Hash::modulus).thenComparingInt(PartitionBound.Hash::remainder).compare(one, other)
+        ? Comparator.comparingInt(PartitionBound.Hash::modulus)
+            .thenComparingInt(PartitionBound.Hash::remainder)
+            .compare(one, other)
         : left instanceof PartitionBound.Default || right instanceof PartitionBound.Default
-            ? Boolean.compare(left instanceof PartitionBound.Default, right instanceof PartitionBound.Default)
+            ? Boolean.compare(
+                left instanceof PartitionBound.Default, right instanceof PartitionBound.Default)
             : compare(start(left), start(right));
   }
 
   /// A list of NULL alone comes after all values.
   private Place start(PartitionBound bound) {
-    return bound instanceof PartitionBound.Range range ? place(range.from())
-        : ((PartitionBound.In) bound).values().stream().map(it -> place(List.of(it))).filter(it -> !it.values.isEmpty()).min(this::compare).orElse(new Place(List.of(), true));
+    return bound instanceof PartitionBound.Range range
+        ? place(range.from())
+        : ((PartitionBound.In) bound)
+            .values().stream()
+                .map(it -> place(List.of(it)))
+                .filter(it -> !it.values.isEmpty())
+                .min(this::compare)
+                .orElse(new Place(List.of(), true));
   }
 }

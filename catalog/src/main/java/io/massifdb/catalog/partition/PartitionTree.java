@@ -1,21 +1,21 @@
 package io.massifdb.catalog.partition;
 
-import io.massifdb.catalog.descriptor.Trigger;
-import java.util.Optional;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.TreeSet;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.catalog.descriptor.ForeignKey;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import java.util.List;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
-import org.jspecify.annotations.Nullable;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.expression.collect.Each;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The relatives of a table. Their columns correspond by name, not by id or place.
 public final class PartitionTree {
@@ -43,7 +43,9 @@ public final class PartitionTree {
   }
 
   public static List<TableDescriptor> children(CatalogSnapshot catalog, TableDescriptor table) {
-    return table.partitioning().partitions().stream().flatMap(it -> catalog.table(it.tableId()).stream()).toList();
+    return table.partitioning().partitions().stream()
+        .flatMap(it -> catalog.table(it.tableId()).stream())
+        .toList();
   }
 
   /// The table, then all below it, level by level.
@@ -60,7 +62,8 @@ public final class PartitionTree {
     return Each.filter(subtree(catalog, table), it -> !it.isPartitioned());
   }
 
-  /// The places of the public columns of a partitioned table that tell the rows of these leaves apart.
+  /// The places of the public columns of a partitioned table that tell the rows of these leaves
+  /// apart.
   public static List<Integer> identity(TableDescriptor table, List<TableDescriptor> leaves) {
     Set<String> names = new TreeSet<>(Set.of(Partitioning.TABLE_OID, Partitioning.ROW_ID));
     for (TableDescriptor leaf : leaves) {
@@ -69,17 +72,27 @@ public final class PartitionTree {
       }
     }
     List<ColumnDescriptor> columns = table.publicColumns();
-    return IntStream.range(0, columns.size()).filter(i -> names.contains(columns.get(i).name())).boxed().toList();
+    return IntStream.range(0, columns.size())
+        .filter(i -> names.contains(columns.get(i).name()))
+        .boxed()
+        .toList();
   }
 
   /// The ids that visible columns of a table have in a relative.
-  public static List<Integer> columnIds(TableDescriptor from, List<Integer> ids, TableDescriptor in) {
+  public static List<Integer> columnIds(
+      TableDescriptor from, List<Integer> ids, TableDescriptor in) {
     return Each.map(ids, id -> in.column(from.column(id).name()).orElseThrow().id());
   }
 
   /// A stored expression of a table as one of a relative.
   public static String text(TableDescriptor from, String stored, TableDescriptor in) {
-    return StoredText.replace(stored, it -> StoredText.isOwnColumn(it) ? StoredText.column(columnIds(from, List.of(StoredText.columnId(it)), in).getFirst()) : it);
+    return StoredText.replace(
+        stored,
+        it ->
+            StoredText.isOwnColumn(it)
+                ? StoredText.column(
+                    columnIds(from, List.of(StoredText.columnId(it)), in).getFirst())
+                : it);
   }
 
   /// The foreign keys of the table and those of its ancestors, all over the table's columns.
@@ -87,7 +100,8 @@ public final class PartitionTree {
     List<ForeignKey> keys = new ArrayList<>(table.foreignKeys());
     for (TableDescriptor ancestor : ancestors(catalog, table)) {
       for (ForeignKey key : ancestor.foreignKeys()) {
-        keys.add(key.withColumns(id -> columnIds(ancestor, List.of(id), table).getFirst(), id -> id));
+        keys.add(
+            key.withColumns(id -> columnIds(ancestor, List.of(id), table).getFirst(), id -> id));
       }
     }
     return keys;
@@ -95,7 +109,9 @@ public final class PartitionTree {
 
   /// The index of a partition that is part of its parent's index of this oid.
   public static Optional<IndexDescriptor> part(TableDescriptor partition, long parentIndexOid) {
-    return partition.allIndexes().stream().filter(it -> parentIndex(partition, it) == parentIndexOid).findFirst();
+    return partition.allIndexes().stream()
+        .filter(it -> parentIndex(partition, it) == parentIndexOid)
+        .findFirst();
   }
 
   /// The oid of the index that this one is part of; 0 for none.
@@ -104,11 +120,14 @@ public final class PartitionTree {
   }
 
   /// Whether a partition has the constraint of this name from an ancestor.
-  public static boolean isInherited(CatalogSnapshot catalog, TableDescriptor table, String constraint) {
+  public static boolean isInherited(
+      CatalogSnapshot catalog, TableDescriptor table, String constraint) {
     TableDescriptor parent = parent(catalog, table);
-    return parent != null && (Each.any(parent.checks(), it -> it.name().equals(constraint))
-        || table.index(constraint).filter(it -> parentIndex(table, it) != 0).isPresent()
-        || (!table.hasConstraint(constraint) && Each.any(foreignKeys(catalog, parent), it -> it.name().equals(constraint))));
+    return parent != null
+        && (Each.any(parent.checks(), it -> it.name().equals(constraint))
+            || table.index(constraint).filter(it -> parentIndex(table, it) != 0).isPresent()
+            || (!table.hasConstraint(constraint)
+                && Each.any(foreignKeys(catalog, parent), it -> it.name().equals(constraint))));
   }
 
   /// The trigger of a partition's parent that one of the partition is a clone of.
@@ -117,7 +136,12 @@ public final class PartitionTree {
   }
 
   /// Whether the index covers all rows, which one made ON ONLY a partitioned table may not.
-  public static boolean isComplete(CatalogSnapshot catalog, TableDescriptor table, IndexDescriptor index) {
-    return index.state().isPublic() && Each.all(children(catalog, table), child -> part(child, index.oid()).filter(it -> isComplete(catalog, child, it)).isPresent());
+  public static boolean isComplete(
+      CatalogSnapshot catalog, TableDescriptor table, IndexDescriptor index) {
+    return index.state().isPublic()
+        && Each.all(
+            children(catalog, table),
+            child ->
+                part(child, index.oid()).filter(it -> isComplete(catalog, child, it)).isPresent());
   }
 }

@@ -1,4 +1,5 @@
-/// Trees of partitions: which tables belong to one ([PartitionTree]), and where rows lie ([PartitionScheme]).
+/// Trees of partitions: which tables belong to one ([PartitionTree]), and where rows lie
+/// ([PartitionScheme]).
 @NullMarked
 package io.massifdb.catalog.partition;
 

@@ -1,6 +1,5 @@
 package io.massifdb.catalog.publication;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
@@ -8,6 +7,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
@@ -24,7 +24,8 @@ public record PublishedTable(
     Publication publication,
     TableDescriptor table,
     List<Integer> columnIds,
-    @Nullable String filterSql, TableDescriptor sentAs) {
+    @Nullable String filterSql,
+    TableDescriptor sentAs) {
 
   /// Views, materialized views and temporary tables are never published.
   public static boolean isPublishable(TableDescriptor table, CatalogSnapshot catalog) {
@@ -48,7 +49,9 @@ public record PublishedTable(
   public static List<PublishedTable> in(
       Publication publication, long databaseId, CatalogSnapshot catalog) {
     return catalog.tables(databaseId).stream()
-        .flatMap(table -> of(publication, table, catalog).stream()).filter(it -> it.sentAs.id() == it.table.id() && (publication.viaRoot() || !it.table.isPartitioned()))
+        .flatMap(table -> of(publication, table, catalog).stream())
+        .filter(it ->
+            it.sentAs.id() == it.table.id() && (publication.viaRoot() || !it.table.isPartitioned()))
         .toList();
   }
 
@@ -73,19 +76,36 @@ public record PublishedTable(
     if (!isPublishable(table, catalog)) {
       return Optional.empty();
     }
-    List<PublishedTable> listed = PartitionTree.lineage(catalog, table).stream().flatMap(it -> listed(publication, it).stream()).toList();
-    if (listed.isEmpty()) { return Optional.empty(); }
-    if (publication.viaRoot()) { return Optional.of(listed.getLast().over(table)); }
-    return Optional.of(listed.getFirst().table.id() == table.id() ? listed.getFirst() : new PublishedTable(publication, table, List.of(), null, table));
+    List<PublishedTable> listed =
+        PartitionTree.lineage(catalog, table).stream()
+            .flatMap(it -> listed(publication, it).stream())
+            .toList();
+    if (listed.isEmpty()) {
+      return Optional.empty();
+    }
+    if (publication.viaRoot()) {
+      return Optional.of(listed.getLast().over(table));
+    }
+    return Optional.of(
+        listed.getFirst().table.id() == table.id()
+            ? listed.getFirst()
+            : new PublishedTable(publication, table, List.of(), null, table));
   }
 
   /// For a partition of this table, or the table itself.
   private PublishedTable over(TableDescriptor partition) {
-    return new PublishedTable(publication, partition, PartitionTree.columnIds(table, columnIds, partition), filterSql == null ? null : PartitionTree.text(table, filterSql, partition), table);
+    return new PublishedTable(
+        publication,
+        partition,
+        PartitionTree.columnIds(table, columnIds, partition),
+        filterSql == null ? null : PartitionTree.text(table, filterSql, partition),
+        table);
   }
 
   private static Optional<PublishedTable> listed(Publication publication, TableDescriptor table) {
-    if (publication.allTables() || publication.listsSchema(table.schemaId())) { return Optional.of(new PublishedTable(publication, table, List.of(), null, table)); }
+    if (publication.allTables() || publication.listsSchema(table.schemaId())) {
+      return Optional.of(new PublishedTable(publication, table, List.of(), null, table));
+    }
     return table
         .properties()
         .replication()
@@ -100,7 +120,8 @@ public record PublishedTable(
 
   /// The columns that are sent, in the table's order. Generated ones never are.
   public List<ColumnDescriptor> columns() {
-    return sentAs.visibleColumns().stream().map(it -> table.column(it.name()).orElseThrow())
+    return sentAs.visibleColumns().stream()
+        .map(it -> table.column(it.name()).orElseThrow())
         .filter(it -> !it.isGenerated() && (columnIds.isEmpty() || columnIds.contains(it.id())))
         .toList();
   }

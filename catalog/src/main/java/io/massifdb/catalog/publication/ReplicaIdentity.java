@@ -1,6 +1,5 @@
 package io.massifdb.catalog.publication;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -8,6 +7,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.List;
@@ -47,9 +47,12 @@ public final class ReplicaIdentity {
   public static void require(
       Publication.Action action, TableDescriptor table, CatalogSnapshot catalog) {
     if (table.isPartitioned()) {
- if (!PublishedTable.publications(table.databaseId(), catalog).isEmpty()) { PartitionTree.leaves(catalog, table).forEach(leaf -> require(action, leaf, catalog)); }
- return; }
-boolean update = action == Publication.Action.UPDATE;
+      if (!PublishedTable.publications(table.databaseId(), catalog).isEmpty()) {
+        PartitionTree.leaves(catalog, table).forEach(leaf -> require(action, leaf, catalog));
+      }
+      return;
+    }
+    boolean update = action == Publication.Action.UPDATE;
     for (PublishedTable published : PublishedTable.of(table, catalog)) {
       if (!published.publication().actions().contains(action)) {
         continue;

@@ -64,7 +64,10 @@ public final class ZoneSpans {
     for (Relation relation : catalog.relations()) {
       Owner database = owners.get(relation.databaseId());
       if (relation instanceof TableDescriptor table && !table.isView() && database != null) {
-        Placement own = table.isPartition() ? Zones.of(catalog, table) : table.properties().zone().under(database.own);
+        Placement own =
+            table.isPartition()
+                ? Zones.of(catalog, table)
+                : table.properties().zone().under(database.own);
         owners.put(table.id(), new Owner(table.databaseId(), own, database.own));
       }
     }

@@ -1,11 +1,11 @@
 package io.massifdb.catalog.zone;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.kvapi.placement.Placement;
 import java.util.ArrayList;
@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A partition inherits from its parent, another table from its database, and that from the cluster's default, field by field.
+/// A partition inherits from its parent, another table from its database, and that from the
+/// cluster's default, field by field.
 public final class Zones {
   private Zones() {}
 
@@ -54,7 +55,7 @@ public final class Zones {
     return switch (object) {
       case ClusterDescriptor _ -> null;
       case TableDescriptor table when table.isPartition() -> PartitionTree.parent(catalog, table);
-case TableDescriptor table -> catalog.database(table.databaseId()).orElseThrow();
+      case TableDescriptor table -> catalog.database(table.databaseId()).orElseThrow();
       default -> catalog.cluster();
     };
   }

@@ -1,6 +1,5 @@
 package io.massifdb.ddl.index;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
 
@@ -11,6 +10,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
@@ -76,7 +76,9 @@ public final class Reindexing {
         context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
     IndexDescriptor index = found.index();
     context.requireOwner("index", index.name(), found.table().owner());
-    if (found.table().isPartitioned()) { rebuildParts(found.table(), index); } else if (index.id() == found.table().primary().id()) {
+    if (found.table().isPartitioned()) {
+      rebuildParts(found.table(), index);
+    } else if (index.id() == found.table().primary().id()) {
       notice("index \"" + index.name() + "\" holds the rows of its table and needs no rebuild");
     } else if (index.state().isPublic()) {
       rebuild(found.table(), List.of(index));
@@ -92,7 +94,8 @@ public final class Reindexing {
       return;
     }
     TableDescriptor table = context.table(name);
-    context.requireOwner(table); PartitionTree.leaves(context.catalog(), table).forEach(this::rebuildAll);
+    context.requireOwner(table);
+    PartitionTree.leaves(context.catalog(), table).forEach(this::rebuildAll);
   }
 
   private void schema(String name) {
@@ -125,10 +128,15 @@ public final class Reindexing {
   }
 
   private void rebuildParts(TableDescriptor table, IndexDescriptor index) {
- if (!table.isPartitioned() && table.publicIndexes().contains(index)) { rebuild(table, List.of(index)); }
- for (TableDescriptor child : PartitionTree.children(context.catalog(), table)) { PartitionTree.part(child, index.oid()).ifPresent(part -> rebuildParts(child, part)); } }
+    if (!table.isPartitioned() && table.publicIndexes().contains(index)) {
+      rebuild(table, List.of(index));
+    }
+    for (TableDescriptor child : PartitionTree.children(context.catalog(), table)) {
+      PartitionTree.part(child, index.oid()).ifPresent(part -> rebuildParts(child, part));
+    }
+  }
 
- private void rebuildAll(TableDescriptor table) {
+  private void rebuildAll(TableDescriptor table) {
     if (!table.publicIndexes().isEmpty() && !table.isPartitioned()) {
       rebuild(table, table.publicIndexes());
     }

@@ -1,44 +1,47 @@
 package io.massifdb.ddl.partition;
 
-import io.massifdb.catalog.descriptor.TableTriggers;
 import static java.util.Objects.requireNonNull;
-import io.massifdb.ddl.DdlContext;
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.catalog.partition.PartitionConstraint;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.PartitionBound;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.catalog.partition.PartitionConstraint;
+import io.massifdb.catalog.partition.PartitionScheme;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.GeneratedNames;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.ddl.table.TableParts;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.ddl.table.TableParts;
-import io.massifdb.catalog.CatalogNames;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
-import java.util.List;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.ddl.table.TableAlterations;
-import io.massifdb.catalog.descriptor.Partitioning;
-import java.util.ArrayList;
-import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.PartitionBound;
-import io.massifdb.catalog.descriptor.ForeignKey;
-import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import java.util.ArrayList;
+import java.util.List;
 
 /// ATTACH and DETACH PARTITION. No row moves; those that the change could misplace are checked.
 final class Attachments {
   private Attachments() {}
 
   /// For a table that was just made from its parent.
-  static SchemaChange ofNew(long parentId, TableDescriptor table, PartitionClauses.Bound bound, DdlContext context) {
+  static SchemaChange ofNew(
+      long parentId, TableDescriptor table, PartitionClauses.Bound bound, DdlContext context) {
     TableDescriptor parent = context.catalog().table(parentId).orElseThrow();
     requireSameLifetime(parent, table, "create", context.catalog());
     return linked(parent, table, bound, context);
   }
 
-  static SchemaChange attach(TableDescriptor parent, AlterAction.AttachPartition action, DdlContext context) {
+  static SchemaChange attach(
+      TableDescriptor parent, AlterAction.AttachPartition action, DdlContext context) {
     requirePartitioned(parent);
     PartitionClauses.Bound bound = action.bound();
     if (bound == null) {
@@ -47,7 +50,11 @@ final class Attachments {
     TableDescriptor table = context.table(action.name());
     context.requireOwner(table);
     if (table.isPartition() || table.isMaterializedView()) {
-      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + table.name() + (table.isPartition() ? "\" is already a partition" : "\" is not a table"));
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "\""
+              + table.name()
+              + (table.isPartition() ? "\" is already a partition" : "\" is not a table"));
     }
     if (Each.any(PartitionTree.lineage(context.catalog(), parent), it -> it.id() == table.id())) {
       throw new SqlException(SqlState.DUPLICATE_TABLE, "circular inheritance not allowed");
@@ -56,32 +63,77 @@ final class Attachments {
     requireSameColumns(parent, table);
     requireChecks(parent, table);
     SchemaChange change = linked(parent, table, bound, context);
-    String condition = PartitionConstraint.of(change.catalog(), change.catalog().table(table.id()).orElseThrow());
+    String condition =
+        PartitionConstraint.of(change.catalog(), change.catalog().table(table.id()).orElseThrow());
     if (condition != null) {
-      change = change.with(check(table, "NOT (" + condition + ")", "partition constraint of relation \"%s\" is violated by some row"));
+      change =
+          change.with(
+              check(
+                  table,
+                  "NOT (" + condition + ")",
+                  "partition constraint of relation \"%s\" is violated by some row"));
     }
     return change.then(withReferences(table.id(), context.with(change.catalog())));
   }
 
-  private static SchemaChange linked(TableDescriptor parent, TableDescriptor table, PartitionClauses.Bound written, DdlContext context) {
+  private static SchemaChange linked(
+      TableDescriptor parent,
+      TableDescriptor table,
+      PartitionClauses.Bound written,
+      DdlContext context) {
     PartitionScheme scheme = PartitionScheme.of(parent);
     PartitionBound bound = new BoundDefinition(parent, table.name(), context).of(written);
-    SchemaChange change = TableAlterations.store(parent.withPartitioning(parent.partitioning().withPartitions(scheme.with(new Partitioning.Partition(table.id(), bound)))), context);
-    change = TableAlterations.store(table.withPartitioning(table.partitioning().withParent(parent.id())), context.with(change.catalog()));
+    SchemaChange change =
+        TableAlterations.store(
+            parent.withPartitioning(
+                parent
+                    .partitioning()
+                    .withPartitions(scheme.with(new Partitioning.Partition(table.id(), bound)))),
+            context);
+    change =
+        TableAlterations.store(
+            table.withPartitioning(table.partitioning().withParent(parent.id())),
+            context.with(change.catalog()));
     if (scheme.defaultPartition() != PartitionScheme.NONE) {
-      TableDescriptor rest = context.catalog().table(scheme.partitions().get(scheme.defaultPartition()).tableId()).orElseThrow();
-      change = change.with(check(rest, requireNonNull(new PartitionConstraint(parent, rest).of(bound)), "updated partition constraint for default partition \"%s\" would be violated by some row"));
+      TableDescriptor rest =
+          context
+              .catalog()
+              .table(scheme.partitions().get(scheme.defaultPartition()).tableId())
+              .orElseThrow();
+      change =
+          change.with(
+              check(
+                  rest,
+                  requireNonNull(new PartitionConstraint(parent, rest).of(bound)),
+                  "updated partition constraint for default partition \"%s\" would be violated by"
+                      + " some row"));
     }
     // Its own partitions follow in PartitionUpkeep.
- change = change.then(TableAlterations.store(PartitionTriggers.following(change.catalog().table(table.id()).orElseThrow(), TableTriggers.NONE, parent, false, context), context.with(change.catalog())));
-for (IndexDescriptor index : PartitionIndexes.of(parent)) {
-      change = change.then(PartitionIndexes.extend(parent, index, table.id(), context.with(change.catalog())));
+    change =
+        change.then(
+            TableAlterations.store(
+                PartitionTriggers.following(
+                    change.catalog().table(table.id()).orElseThrow(),
+                    TableTriggers.NONE,
+                    parent,
+                    false,
+                    context),
+                context.with(change.catalog())));
+    for (IndexDescriptor index : PartitionIndexes.of(parent)) {
+      change =
+          change.then(
+              PartitionIndexes.extend(parent, index, table.id(), context.with(change.catalog())));
     }
     return change;
   }
 
-  private static SchemaChange.NewCheck check(TableDescriptor table, String violated, String message) {
-    return new SchemaChange.NewCheck(table.id(), violated, new SqlException(SqlState.CHECK_VIOLATION, message.formatted(table.name())), it -> it);
+  private static SchemaChange.NewCheck check(
+      TableDescriptor table, String violated, String message) {
+    return new SchemaChange.NewCheck(
+        table.id(),
+        violated,
+        new SqlException(SqlState.CHECK_VIOLATION, message.formatted(table.name())),
+        it -> it);
   }
 
   /// A foreign key of an ancestor takes the place of an equal one of the table, or else is checked.
@@ -98,37 +150,77 @@ for (IndexDescriptor index : PartitionIndexes.of(parent)) {
   }
 
   private static List<ForeignKey> inheritedKeys(TableDescriptor table, CatalogSnapshot catalog) {
-    return Each.filter(PartitionTree.foreignKeys(catalog, table), it -> !table.foreignKeys().contains(it));
+    return Each.filter(
+        PartitionTree.foreignKeys(catalog, table), it -> !table.foreignKeys().contains(it));
   }
 
   private static ForeignKey copy(ForeignKey key, long oid, String name) {
-    return new ForeignKey(oid, name, key.columnIds(), key.referencedTableId(), key.referencedColumnIds(), key.onDelete(), key.onUpdate(), key.matchFull(), key.timing(), key.validated(), key.setOnDelete());
+    return new ForeignKey(
+        oid,
+        name,
+        key.columnIds(),
+        key.referencedTableId(),
+        key.referencedColumnIds(),
+        key.onDelete(),
+        key.onUpdate(),
+        key.matchFull(),
+        key.timing(),
+        key.validated(),
+        key.setOnDelete());
   }
 
-  static SchemaChange detach(TableDescriptor parent, AlterAction.DetachPartition action, DdlContext context) {
+  static SchemaChange detach(
+      TableDescriptor parent, AlterAction.DetachPartition action, DdlContext context) {
     requirePartitioned(parent);
     TableDescriptor table = context.table(action.name());
     if (table.partitioning().parentId() != parent.id()) {
-      throw new SqlException(SqlState.UNDEFINED_TABLE, "relation \"%s\" is not a partition of relation \"%s\"".formatted(table.name(), parent.name()));
+      throw new SqlException(
+          SqlState.UNDEFINED_TABLE,
+          "relation \"%s\" is not a partition of relation \"%s\""
+              .formatted(table.name(), parent.name()));
     }
     if (action.finalizes()) {
-      throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "cannot complete detaching partition \"" + table.name() + "\"").withDetail("There's no pending concurrent detach.");
+      throw new SqlException(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "cannot complete detaching partition \"" + table.name() + "\"")
+          .withDetail("There's no pending concurrent detach.");
     }
-    if (action.concurrently() && PartitionScheme.of(parent).defaultPartition() != PartitionScheme.NONE) {
-      throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "cannot detach partitions concurrently when a default partition exists");
+    if (action.concurrently()
+        && PartitionScheme.of(parent).defaultPartition() != PartitionScheme.NONE) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "cannot detach partitions concurrently when a default partition exists");
     }
-    TableDescriptor alone = PartitionTriggers.detached(table, parent).withPartitioning(table.partitioning().withParent(0));
+    TableDescriptor alone =
+        PartitionTriggers.detached(table, parent)
+            .withPartitioning(table.partitioning().withParent(0));
     for (ForeignKey key : inheritedKeys(table, context.catalog())) {
-      String name = alone.hasConstraint(key.name()) ? GeneratedNames.choose(table.name(), List.of(), "fkey", alone::hasConstraint) : key.name();
+      String name =
+          alone.hasConstraint(key.name())
+              ? GeneratedNames.choose(table.name(), List.of(), "fkey", alone::hasConstraint)
+              : key.name();
       alone = alone.withForeignKey(copy(key, context.newId().getAsLong(), name));
     }
-    CatalogSnapshot catalog = TableAlterations.store(alone, context.with(PartitionUpkeep.unlinked(table, context.catalog()))).catalog();
+    CatalogSnapshot catalog =
+        TableAlterations.store(
+                alone, context.with(PartitionUpkeep.unlinked(table, context.catalog())))
+            .catalog();
     SchemaChange change = SchemaChange.of(catalog);
     for (TableDescriptor ancestor : PartitionTree.ancestors(context.catalog(), table)) {
       for (TableDescriptor child : catalog.referencing(ancestor.id())) {
-        for (ForeignKey key : Each.filter(child.foreignKeys(), it -> it.referencedTableId() == ancestor.id())) {
+        for (ForeignKey key :
+            Each.filter(child.foreignKeys(), it -> it.referencedTableId() == ancestor.id())) {
           SchemaChange.NewCheck check = TableParts.checked(catalog, child, key).checks().getFirst();
-          change = change.with(new SchemaChange.NewCheck(child.id(), check.violated(), new SqlException(SqlState.FOREIGN_KEY_VIOLATION, "removing partition \"%s\" violates foreign key constraint \"%s\"".formatted(table.name(), key.name())), it -> it));
+          change =
+              change.with(
+                  new SchemaChange.NewCheck(
+                      child.id(),
+                      check.violated(),
+                      new SqlException(
+                          SqlState.FOREIGN_KEY_VIOLATION,
+                          "removing partition \"%s\" violates foreign key constraint \"%s\""
+                              .formatted(table.name(), key.name())),
+                      it -> it));
         }
       }
     }
@@ -137,49 +229,79 @@ for (IndexDescriptor index : PartitionIndexes.of(parent)) {
 
   private static void requirePartitioned(TableDescriptor table) {
     if (!table.isPartitioned()) {
-      throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, "table \"" + table.name() + "\" is not partitioned");
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "table \"" + table.name() + "\" is not partitioned");
     }
   }
 
-  private static void requireSameLifetime(TableDescriptor parent, TableDescriptor table, String verb, CatalogSnapshot catalog) {
+  private static void requireSameLifetime(
+      TableDescriptor parent, TableDescriptor table, String verb, CatalogSnapshot catalog) {
     String own = lifetime(table, catalog);
     if (!own.equals(lifetime(parent, catalog))) {
-      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot %s a %s relation as partition of %s relation \"%s\"".formatted(verb, own, lifetime(parent, catalog), parent.name()));
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "cannot %s a %s relation as partition of %s relation \"%s\""
+              .formatted(verb, own, lifetime(parent, catalog), parent.name()));
     }
   }
 
   private static String lifetime(TableDescriptor table, CatalogSnapshot catalog) {
-    return CatalogNames.isTemporary(catalog.schema(table.schemaId()).orElseThrow().name()) ? "temporary" : "permanent";
+    return CatalogNames.isTemporary(catalog.schema(table.schemaId()).orElseThrow().name())
+        ? "temporary"
+        : "permanent";
   }
 
   private static void requireSameColumns(TableDescriptor parent, TableDescriptor table) {
     for (ColumnDescriptor column : table.visibleColumns()) {
       if (parent.column(column.name()).filter(it -> !it.hidden()).isEmpty()) {
-        throw mismatch("table \"%s\" contains column \"%s\" not found in parent \"%s\"".formatted(table.name(), column.name(), parent.name())).withDetail("The new partition may contain only the columns present in parent.");
+        throw mismatch(
+                "table \"%s\" contains column \"%s\" not found in parent \"%s\""
+                    .formatted(table.name(), column.name(), parent.name()))
+            .withDetail("The new partition may contain only the columns present in parent.");
       }
     }
     for (ColumnDescriptor wanted : parent.visibleColumns()) {
-      ColumnDescriptor column = table.column(wanted.name()).filter(it -> !it.hidden()).orElseThrow(() -> mismatch("child table is missing column \"" + wanted.name() + "\""));
+      ColumnDescriptor column =
+          table
+              .column(wanted.name())
+              .filter(it -> !it.hidden())
+              .orElseThrow(
+                  () -> mismatch("child table is missing column \"" + wanted.name() + "\""));
       if (!column.type().equals(wanted.type())) {
-        throw mismatch("child table \"%s\" has different type for column \"%s\"".formatted(table.name(), column.name()));
+        throw mismatch(
+            "child table \"%s\" has different type for column \"%s\""
+                .formatted(table.name(), column.name()));
       }
       if (column.nullable() && !wanted.nullable()) {
         throw mismatch("column \"" + column.name() + "\" in child table must be marked NOT NULL");
       }
       if (wanted.isGenerated() && !column.isGenerated()) {
-        throw mismatch("column \"" + column.name() + "\" in child table must be a generated column");
+        throw mismatch(
+            "column \"" + column.name() + "\" in child table must be a generated column");
       }
     }
   }
 
   private static void requireChecks(TableDescriptor parent, TableDescriptor table) {
     for (CheckConstraint wanted : parent.checks()) {
-      CheckConstraint check = table.checks().stream().filter(it -> it.name().equals(wanted.name())).findFirst().orElseThrow(() -> mismatch("child table is missing constraint \"" + wanted.name() + "\""));
-      if (!check.expressionSql().equals(PartitionTree.text(parent, wanted.expressionSql(), table))) {
-        throw mismatch("child table \"%s\" has different definition for check constraint \"%s\"".formatted(table.name(), check.name()));
+      CheckConstraint check =
+          table.checks().stream()
+              .filter(it -> it.name().equals(wanted.name()))
+              .findFirst()
+              .orElseThrow(
+                  () -> mismatch("child table is missing constraint \"" + wanted.name() + "\""));
+      if (!check
+          .expressionSql()
+          .equals(PartitionTree.text(parent, wanted.expressionSql(), table))) {
+        throw mismatch(
+            "child table \"%s\" has different definition for check constraint \"%s\""
+                .formatted(table.name(), check.name()));
       }
       if (wanted.validated() && !check.validated()) {
-        throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, "constraint \"%s\" conflicts with NOT VALID constraint on child table \"%s\"".formatted(check.name(), table.name()));
+        throw new SqlException(
+            SqlState.INVALID_OBJECT_DEFINITION,
+            "constraint \"%s\" conflicts with NOT VALID constraint on child table \"%s\""
+                .formatted(check.name(), table.name()));
       }
     }
   }

@@ -1,26 +1,26 @@
 package io.massifdb.ddl.partition;
 
-import io.massifdb.ddl.DdlContext;
 import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.PartitionBound;
+import io.massifdb.catalog.descriptor.PartitionBound.Limit;
+import io.massifdb.catalog.descriptor.PartitionBound.Value;
+import io.massifdb.catalog.descriptor.Partitioning.Strategy;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import java.util.Locale;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.List;
-import java.util.ArrayList;
-import io.massifdb.sqlfrontend.tree.Statement;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.catalog.descriptor.PartitionBound;
-import io.massifdb.expression.SqlException;
+import io.massifdb.expression.text.TextParser;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.PartitionClauses.Bound;
-import io.massifdb.catalog.descriptor.Partitioning.Strategy;
-import io.massifdb.catalog.descriptor.PartitionBound.Value;
-import io.massifdb.catalog.descriptor.PartitionBound.Limit;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /// FOR VALUES: computes the bound of a new partition, and checks it against those of its siblings.
 final class BoundDefinition {
@@ -43,7 +43,11 @@ final class BoundDefinition {
       case Bound.In in when scheme.strategy() == Strategy.LIST -> list(in);
       case Bound.Range range when scheme.strategy() == Strategy.RANGE -> range(range);
       case Bound.Hash hash when scheme.strategy() == Strategy.HASH -> hash(hash);
-      default -> throw invalid("invalid bound specification for a " + scheme.strategy().name().toLowerCase(Locale.ROOT) + " partition");
+      default ->
+          throw invalid(
+              "invalid bound specification for a "
+                  + scheme.strategy().name().toLowerCase(Locale.ROOT)
+                  + " partition");
     };
   }
 
@@ -52,7 +56,9 @@ final class BoundDefinition {
       throw invalid("a hash-partitioned table may not have a default partition");
     }
     if (scheme.defaultPartition() != PartitionScheme.NONE) {
-      throw impossible("partition \"%s\" conflicts with existing default partition \"%s\"".formatted(name, sibling(scheme.defaultPartition())));
+      throw impossible(
+          "partition \"%s\" conflicts with existing default partition \"%s\""
+              .formatted(name, sibling(scheme.defaultPartition())));
     }
     return new PartitionBound.Default();
   }
@@ -66,7 +72,8 @@ final class BoundDefinition {
   }
 
   private PartitionBound range(Bound.Range written) {
-    PartitionBound.Range range = new PartitionBound.Range(end(written.from(), "FROM"), end(written.to(), "TO"));
+    PartitionBound.Range range =
+        new PartitionBound.Range(end(written.from(), "FROM"), end(written.to(), "TO"));
     PartitionScheme.Place from = scheme.place(range.from());
     PartitionScheme.Place to = scheme.place(range.to());
     if (scheme.compare(from, to) >= 0) {
@@ -85,7 +92,9 @@ final class BoundDefinition {
       Limit limit = limit(expression.node());
       Limit before = values.isEmpty() ? Limit.VALUE : values.getLast().limit();
       if (before != Limit.VALUE && limit != before) {
-        throw new SqlException(SqlState.DATATYPE_MISMATCH, "every bound following %1$s must also be %1$s".formatted(before));
+        throw new SqlException(
+            SqlState.DATATYPE_MISMATCH,
+            "every bound following %1$s must also be %1$s".formatted(before));
       }
       Value value = limit == Limit.VALUE ? value(expression, values.size()) : new Value(limit, "");
       if (limit == Limit.VALUE && value.datum(scheme.types().get(values.size())) == null) {
@@ -98,15 +107,22 @@ final class BoundDefinition {
 
   private static Limit limit(Expr written) {
     String name = written instanceof Expr.ColumnRef column ? String.join(".", column.parts()) : "";
-    return name.equals("minvalue") ? Limit.MINVALUE : name.equals("maxvalue") ? Limit.MAXVALUE : Limit.VALUE;
+    return name.equals("minvalue")
+        ? Limit.MINVALUE
+        : name.equals("maxvalue") ? Limit.MAXVALUE : Limit.VALUE;
   }
 
   /// The value is bound as a default of the key's column would be: assigned, and without columns.
   private Value value(Statement.Expression written, int place) {
     ColumnDescriptor key = parent.column(parent.partitioning().keyColumnIds().get(place));
-    var _ = context.deparser().stored(new Definition(parent, Definition.Kind.DEFAULT, key.id(), written.sql()));
+    var _ =
+        context
+            .deparser()
+            .stored(new Definition(parent, Definition.Kind.DEFAULT, key.id(), written.sql()));
     String text = context.values().text(written.sql(), key.type().withoutModifiers());
-    return Value.of(text == null ? null : TextParser.parse(text, key.type(), EvaluationContext.NONE), key.type());
+    return Value.of(
+        text == null ? null : TextParser.parse(text, key.type(), EvaluationContext.NONE),
+        key.type());
   }
 
   private PartitionBound hash(Bound.Hash written) {
@@ -116,9 +132,12 @@ final class BoundDefinition {
     if (written.remainder() >= written.modulus()) {
       throw invalid("remainder for hash partition must be less than modulus");
     }
-    PartitionBound.Hash hash = new PartitionBound.Hash((int) written.modulus(), (int) written.remainder());
-    List<PartitionBound.Hash> others = Each.map(scheme.partitions(), it -> (PartitionBound.Hash) it.bound());
-    if (Each.any(others, it -> it.modulus() % hash.modulus() != 0 && hash.modulus() % it.modulus() != 0)) {
+    PartitionBound.Hash hash =
+        new PartitionBound.Hash((int) written.modulus(), (int) written.remainder());
+    List<PartitionBound.Hash> others =
+        Each.map(scheme.partitions(), it -> (PartitionBound.Hash) it.bound());
+    if (Each.any(
+        others, it -> it.modulus() % hash.modulus() != 0 && hash.modulus() % it.modulus() != 0)) {
       throw impossible("every hash partition modulus must be a factor of the next larger modulus");
     }
     for (int i = 0; i < others.size(); i++) {
@@ -132,12 +151,17 @@ final class BoundDefinition {
 
   private void requireFree(int holder) {
     if (holder != PartitionScheme.NONE && holder != scheme.defaultPartition()) {
-      throw impossible("partition \"%s\" would overlap partition \"%s\"".formatted(name, sibling(holder)));
+      throw impossible(
+          "partition \"%s\" would overlap partition \"%s\"".formatted(name, sibling(holder)));
     }
   }
 
   private String sibling(int partition) {
-    return context.catalog().table(scheme.partitions().get(partition).tableId()).orElseThrow().name();
+    return context
+        .catalog()
+        .table(scheme.partitions().get(partition).tableId())
+        .orElseThrow()
+        .name();
   }
 
   private static SqlException invalid(String message) {

@@ -2,25 +2,26 @@ package io.massifdb.ddl.partition;
 
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
-import io.massifdb.ddl.DdlContext;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
-import java.util.Optional;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.List;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.sqlfrontend.tree.Statement;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import java.util.List;
+import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
-import io.massifdb.expression.SqlException;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import org.jspecify.annotations.Nullable;
 
 /// One action of ALTER TABLE in a tree of partitions. What changes a column is done to each table
 /// below too; indexes and checks follow afterwards ([PartitionUpkeep]).
@@ -32,7 +33,8 @@ public final class PartitionAlterations {
 
   private PartitionAlterations() {}
 
-  public static SchemaChange alter(TableDescriptor table, AlterAction action, boolean only, Plain plain, DdlContext context) {
+  public static SchemaChange alter(
+      TableDescriptor table, AlterAction action, boolean only, Plain plain, DdlContext context) {
     if (action instanceof AlterAction.AttachPartition attach) {
       return Attachments.attach(table, attach, context);
     }
@@ -50,16 +52,31 @@ public final class PartitionAlterations {
     tree.forEach(it -> requireKeyKept(it, action));
     requireOfWhole(table, action, only, tree.size() > 1);
     SchemaChange change = SchemaChange.of(context.catalog());
- if (action instanceof AlterAction.DropColumn drop && table.column(last(drop.column())).isPresent()) {
-   // From below, since the partitions' defaults depend on a sequence that goes with the parent's column.
-   for (TableDescriptor each : tree.reversed()) { change = change.then(plain.alter(change.catalog().table(each.id()).orElseThrow(), action, context.with(change.catalog()))); }
-   return change;
- }
- change = plain.alter(table, action, context);
-    AlterAction passed = only || change.catalog().table(table.id()).orElseThrow().equals(table) ? null : passed(table, action, context.with(change.catalog()));
+    if (action instanceof AlterAction.DropColumn drop
+        && table.column(last(drop.column())).isPresent()) {
+      // From below, since the partitions' defaults depend on a sequence that goes with the parent's
+      // column.
+      for (TableDescriptor each : tree.reversed()) {
+        change =
+            change.then(
+                plain.alter(
+                    change.catalog().table(each.id()).orElseThrow(),
+                    action,
+                    context.with(change.catalog())));
+      }
+      return change;
+    }
+    change = plain.alter(table, action, context);
+    AlterAction passed =
+        only || change.catalog().table(table.id()).orElseThrow().equals(table)
+            ? null
+            : passed(table, action, context.with(change.catalog()));
     for (int i = 1; passed != null && i < tree.size(); i++) {
       TableDescriptor below = change.catalog().table(tree.get(i).id()).orElseThrow();
-      AlterAction own = passed instanceof AlterAction.DropConstraint drop ? ofPart(tree.get(i), table, drop, context.catalog()) : passed;
+      AlterAction own =
+          passed instanceof AlterAction.DropConstraint drop
+              ? ofPart(tree.get(i), table, drop, context.catalog())
+              : passed;
       if (own != null) {
         change = change.then(plain.alter(below, own, context.with(change.catalog())));
       }
@@ -68,79 +85,158 @@ public final class PartitionAlterations {
   }
 
   /// What the partitions do when their ancestor has done the action; null for nothing.
-  private static @Nullable AlterAction passed(TableDescriptor table, AlterAction action, DdlContext after) {
+  private static @Nullable AlterAction passed(
+      TableDescriptor table, AlterAction action, DdlContext after) {
     return switch (action) {
-      case AlterAction.AddColumn add -> new AlterAction.AddColumn(inherited(add.column(), table, after), false);
-      case AlterAction.RenameColumn _, AlterAction.SetType _, AlterAction.SetDefault _, AlterAction.DropExpression _ -> action;
+      case AlterAction.AddColumn add ->
+          new AlterAction.AddColumn(inherited(add.column(), table, after), false);
+      case AlterAction.RenameColumn _,
+          AlterAction.SetType _,
+          AlterAction.SetDefault _,
+          AlterAction.DropExpression _ ->
+          action;
       case AlterAction.SetNotNull set when !set.notNull() -> action;
-      case AlterAction.DropConstraint drop when table.index(last(drop.constraint())).isPresent() -> action;
+      case AlterAction.DropConstraint drop when table.index(last(drop.constraint())).isPresent() ->
+          action;
       default -> null;
     };
   }
 
   /// The partition's name for a key of its ancestor; null if it lacks the key.
-  private static @Nullable AlterAction ofPart(TableDescriptor below, TableDescriptor ancestor, AlterAction.DropConstraint drop, CatalogSnapshot catalog) {
+  private static @Nullable AlterAction ofPart(
+      TableDescriptor below,
+      TableDescriptor ancestor,
+      AlterAction.DropConstraint drop,
+      CatalogSnapshot catalog) {
     Optional<IndexDescriptor> index = ancestor.index(last(drop.constraint()));
-    List<TableDescriptor> path = PartitionTree.lineage(catalog, below).stream().takeWhile(it -> it.id() != ancestor.id()).toList();
+    List<TableDescriptor> path =
+        PartitionTree.lineage(catalog, below).stream()
+            .takeWhile(it -> it.id() != ancestor.id())
+            .toList();
     for (TableDescriptor step : path.reversed()) {
       index = index.flatMap(it -> PartitionTree.part(step, it.oid()));
     }
-    return index.map(it -> new AlterAction.DropConstraint(new SqlIdentifier(it.name(), SqlParserPos.ZERO), false, drop.cascade())).orElse(null);
+    return index
+        .map(it ->
+            new AlterAction.DropConstraint(
+                new SqlIdentifier(it.name(), SqlParserPos.ZERO), false, drop.cascade()))
+        .orElse(null);
   }
 
   /// Without constraints, and with the parent's sequence.
-  private static Statement.ColumnDefinition inherited(Statement.ColumnDefinition column, TableDescriptor table, DdlContext after) {
+  private static Statement.ColumnDefinition inherited(
+      Statement.ColumnDefinition column, TableDescriptor table, DdlContext after) {
     if (column.filling().isIdentity() && !table.partitioning().partitions().isEmpty()) {
       throw invalid("cannot recursively add identity column to table that has child tables");
     }
-    ColumnDescriptor added = after.catalog().table(table.id()).orElseThrow().column(last(column.name())).orElseThrow();
-    Statement.Expression value = column.serial() ? SqlParser.parseExpression(requireNonNull(added.defaultSql())) : column.defaultValue();
-    return new Statement.ColumnDefinition(column.name(), column.type(), false, column.filling(), null, added.nullable(), value, List.of());
+    ColumnDescriptor added =
+        after.catalog().table(table.id()).orElseThrow().column(last(column.name())).orElseThrow();
+    Statement.Expression value =
+        column.serial()
+            ? SqlParser.parseExpression(requireNonNull(added.defaultSql()))
+            : column.defaultValue();
+    return new Statement.ColumnDefinition(
+        column.name(),
+        column.type(),
+        false,
+        column.filling(),
+        null,
+        added.nullable(),
+        value,
+        List.of());
   }
 
   /// A partition cannot change what it has from its parent.
-  private static void requireOwn(TableDescriptor table, TableDescriptor parent, AlterAction action, CatalogSnapshot catalog) {
+  private static void requireOwn(
+      TableDescriptor table, TableDescriptor parent, AlterAction action, CatalogSnapshot catalog) {
     switch (action) {
-      case AlterAction.AddColumn _ -> throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot add column to a partition");
-      case AlterAction.DropColumn drop when table.column(last(drop.column())).isPresent() -> throw inheritedColumn("drop", table, drop.column());
-      case AlterAction.RenameColumn rename -> throw inheritedColumn("rename", table, rename.column());
+      case AlterAction.AddColumn _ ->
+          throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot add column to a partition");
+      case AlterAction.DropColumn drop when table.column(last(drop.column())).isPresent() ->
+          throw inheritedColumn("drop", table, drop.column());
+      case AlterAction.RenameColumn rename ->
+          throw inheritedColumn("rename", table, rename.column());
       case AlterAction.SetType set -> throw inheritedColumn("alter", table, set.column());
-      case AlterAction.DropExpression _ -> throw invalid("cannot drop generation expression from inherited column");
-      case AlterAction.SetNotNull set when !set.notNull() && parent.column(last(set.column())).filter(it -> !it.nullable()).isPresent() -> throw invalid("column \"" + last(set.column()) + "\" is marked NOT NULL in parent table");
-      case AlterAction.DropConstraint drop when PartitionTree.isInherited(catalog, table, last(drop.constraint())) -> throw invalid("cannot drop inherited constraint \"%s\" of relation \"%s\"".formatted(last(drop.constraint()), table.name()));
-      case AlterAction.RenameConstraint rename when Each.any(parent.checks(), it -> it.name().equals(last(rename.constraint()))) -> throw invalid("cannot rename inherited constraint \"" + last(rename.constraint()) + "\"");
+      case AlterAction.DropExpression _ ->
+          throw invalid("cannot drop generation expression from inherited column");
+      case AlterAction.SetNotNull set
+          when !set.notNull()
+              && parent.column(last(set.column())).filter(it -> !it.nullable()).isPresent() ->
+          throw invalid("column \"" + last(set.column()) + "\" is marked NOT NULL in parent table");
+      case AlterAction.DropConstraint drop
+          when PartitionTree.isInherited(catalog, table, last(drop.constraint())) ->
+          throw invalid(
+              "cannot drop inherited constraint \"%s\" of relation \"%s\""
+                  .formatted(last(drop.constraint()), table.name()));
+      case AlterAction.RenameConstraint rename
+          when Each.any(parent.checks(), it -> it.name().equals(last(rename.constraint()))) ->
+          throw invalid("cannot rename inherited constraint \"" + last(rename.constraint()) + "\"");
       default -> {}
     }
   }
 
-  private static SqlException inheritedColumn(String verb, TableDescriptor table, SqlIdentifier column) {
-    return invalid("cannot %s inherited column \"%s\"".formatted(verb, TableAlterations.column(table, column).name()));
+  private static SqlException inheritedColumn(
+      String verb, TableDescriptor table, SqlIdentifier column) {
+    return invalid(
+        "cannot %s inherited column \"%s\""
+            .formatted(verb, TableAlterations.column(table, column).name()));
   }
 
   private static void requireKeyKept(TableDescriptor table, AlterAction action) {
-    SqlIdentifier name = action instanceof AlterAction.DropColumn drop ? drop.column() : action instanceof AlterAction.SetType set ? set.column() : null;
+    SqlIdentifier name =
+        action instanceof AlterAction.DropColumn drop
+            ? drop.column()
+            : action instanceof AlterAction.SetType set ? set.column() : null;
     ColumnDescriptor column = name == null ? null : table.column(last(name)).orElse(null);
-    if (column != null && Each.any(table.partitioning().keyColumnIds(), id -> PartitionedTables.columnsOf(table.column(id)).contains(column.id()))) {
-      throw invalid("cannot %s column \"%s\" because it is part of the partition key of relation \"%s\"".formatted(action instanceof AlterAction.DropColumn ? "drop" : "alter", column.name(), table.name()));
+    if (column != null
+        && Each.any(
+            table.partitioning().keyColumnIds(),
+            id -> PartitionedTables.columnsOf(table.column(id)).contains(column.id()))) {
+      throw invalid(
+          "cannot %s column \"%s\" because it is part of the partition key of relation \"%s\""
+              .formatted(
+                  action instanceof AlterAction.DropColumn ? "drop" : "alter",
+                  column.name(),
+                  table.name()));
     }
   }
 
-  private static void requireOfWhole(TableDescriptor table, AlterAction action, boolean only, boolean hasPartitions) {
-    if (action instanceof AlterAction.AddConstraint add && add.constraint() instanceof Statement.TableConstraint.Reference reference && (only || add.notValid())) {
-      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot %s foreign key on partitioned table \"%s\" referencing relation \"%s\"".formatted(only ? "use ONLY for" : "add NOT VALID", table.name(), last(reference.table())));
+  private static void requireOfWhole(
+      TableDescriptor table, AlterAction action, boolean only, boolean hasPartitions) {
+    if (action instanceof AlterAction.AddConstraint add
+        && add.constraint() instanceof Statement.TableConstraint.Reference reference
+        && (only || add.notValid())) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "cannot %s foreign key on partitioned table \"%s\" referencing relation \"%s\""
+              .formatted(
+                  only ? "use ONLY for" : "add NOT VALID", table.name(), last(reference.table())));
     }
-    if (action instanceof AlterAction.AddConstraint add && add.constraint() instanceof Statement.TableConstraint.UsingIndex) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "ALTER TABLE / ADD CONSTRAINT USING INDEX is not supported on partitioned tables");
+    if (action instanceof AlterAction.AddConstraint add
+        && add.constraint() instanceof Statement.TableConstraint.UsingIndex) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "ALTER TABLE / ADD CONSTRAINT USING INDEX is not supported on partitioned tables");
     }
-    String refusal = switch (action) {
-      case AlterAction.AddColumn _ -> "column must be added to child tables too";
-      case AlterAction.DropColumn _ -> "cannot drop column from only the partitioned table when partitions exist";
-      case AlterAction.RenameColumn rename -> "inherited column \"" + last(rename.column()) + "\" must be renamed in child tables too";
-      case AlterAction.SetType set -> "type of inherited column \"" + last(set.column()) + "\" must be changed in child tables too";
-      case AlterAction.SetNotNull set when !set.notNull() -> "cannot remove constraint from only the partitioned table when partitions exist";
-      case AlterAction.DropConstraint _, AlterAction.DropExpression _ -> "cannot remove constraint from only the partitioned table when partitions exist";
-      default -> null;
-    };
+    String refusal =
+        switch (action) {
+          case AlterAction.AddColumn _ -> "column must be added to child tables too";
+          case AlterAction.DropColumn _ ->
+              "cannot drop column from only the partitioned table when partitions exist";
+          case AlterAction.RenameColumn rename ->
+              "inherited column \""
+                  + last(rename.column())
+                  + "\" must be renamed in child tables too";
+          case AlterAction.SetType set ->
+              "type of inherited column \""
+                  + last(set.column())
+                  + "\" must be changed in child tables too";
+          case AlterAction.SetNotNull set when !set.notNull() ->
+              "cannot remove constraint from only the partitioned table when partitions exist";
+          case AlterAction.DropConstraint _, AlterAction.DropExpression _ ->
+              "cannot remove constraint from only the partitioned table when partitions exist";
+          default -> null;
+        };
     if (only && hasPartitions && refusal != null) {
       throw invalid(refusal);
     }

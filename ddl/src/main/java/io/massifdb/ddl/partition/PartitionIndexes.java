@@ -1,21 +1,21 @@
 package io.massifdb.ddl.partition;
 
-import io.massifdb.catalog.descriptor.IndexMethod;
-import io.massifdb.ddl.DdlContext;
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.expression.SqlState;
-import java.util.Map;
-import io.massifdb.ddl.table.TableParts;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.List;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.ddl.table.TableAlterations;
-import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.catalog.CatalogSnapshot;
-import org.apache.calcite.sql.SqlIdentifier;
-import java.util.TreeMap;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.ExpressionColumns;
+import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.ddl.table.TableParts;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.calcite.sql.SqlIdentifier;
 
 /// An index of a partitioned table has no entries. It stands for one index of each partition.
 public final class PartitionIndexes {
@@ -27,9 +27,17 @@ public final class PartitionIndexes {
   }
 
   /// Finds or makes the part of an index in a partition, and in all below that.
-  static SchemaChange extend(TableDescriptor parent, IndexDescriptor index, long partitionId, DdlContext context) {
+  static SchemaChange extend(
+      TableDescriptor parent, IndexDescriptor index, long partitionId, DdlContext context) {
     TableDescriptor table = context.catalog().table(partitionId).orElseThrow();
-    IndexDescriptor present = of(table).stream().filter(it -> PartitionTree.parentIndex(table, it) == 0 && !it.name().startsWith("........") && fits(parent, index, table, it, context)).findFirst().orElse(null);
+    IndexDescriptor present =
+        of(table).stream()
+            .filter(it ->
+                PartitionTree.parentIndex(table, it) == 0
+                    && !it.name().startsWith("........")
+                    && fits(parent, index, table, it, context))
+            .findFirst()
+            .orElse(null);
     if (present != null) {
       return linked(table, present, index, context);
     }
@@ -51,34 +59,52 @@ public final class PartitionIndexes {
     return change;
   }
 
-  private static boolean fits(TableDescriptor parent, IndexDescriptor index, TableDescriptor table, IndexDescriptor part, DdlContext context) {
-    return (part.constraint() || !index.constraint()) && part.columns().size() == index.columns().size() && TableParts.areAlike(parent, index, table, part, context);
+  private static boolean fits(
+      TableDescriptor parent,
+      IndexDescriptor index,
+      TableDescriptor table,
+      IndexDescriptor part,
+      DdlContext context) {
+    return (part.constraint() || !index.constraint())
+        && part.columns().size() == index.columns().size()
+        && TableParts.areAlike(parent, index, table, part, context);
   }
 
-  private static SchemaChange linked(TableDescriptor table, IndexDescriptor part, IndexDescriptor whole, DdlContext context) {
+  private static SchemaChange linked(
+      TableDescriptor table, IndexDescriptor part, IndexDescriptor whole, DdlContext context) {
     Map<Long, Long> links = new TreeMap<>(table.partitioning().parentIndexes());
     links.put(part.oid(), whole.oid());
-    return TableAlterations.store(table.withPartitioning(table.partitioning().withParentIndexes(links)), context);
+    return TableAlterations.store(
+        table.withPartitioning(table.partitioning().withParentIndexes(links)), context);
   }
 
   /// ALTER INDEX ... ATTACH PARTITION.
-  public static SchemaChange attach(DdlContext.FoundIndex whole, SqlIdentifier name, DdlContext context) {
+  public static SchemaChange attach(
+      DdlContext.FoundIndex whole, SqlIdentifier name, DdlContext context) {
     context.requireOwner("index", whole.index().name(), whole.table().owner());
     if (!whole.table().isPartitioned()) {
-      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + whole.index().name() + "\" is not a partitioned index");
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "\"" + whole.index().name() + "\" is not a partitioned index");
     }
-    DdlContext.FoundIndex part = context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
+    DdlContext.FoundIndex part =
+        context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
     TableDescriptor table = part.table();
     long linked = PartitionTree.parentIndex(table, part.index());
     if (linked == whole.index().oid()) {
       return SchemaChange.of(context.catalog());
     }
-    String refusal = "cannot attach index \"%s\" as a partition of index \"%s\"".formatted(part.index().name(), whole.index().name());
-    if (linked != 0 || table.partitioning().parentId() != whole.table().id() || PartitionTree.part(table, whole.index().oid()).isPresent()) {
+    String refusal =
+        "cannot attach index \"%s\" as a partition of index \"%s\""
+            .formatted(part.index().name(), whole.index().name());
+    if (linked != 0
+        || table.partitioning().parentId() != whole.table().id()
+        || PartitionTree.part(table, whole.index().oid()).isPresent()) {
       throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, refusal);
     }
     if (!fits(whole.table(), whole.index(), table, part.index(), context)) {
-      throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, refusal).withDetail("The index definitions do not match.");
+      throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, refusal)
+          .withDetail("The index definitions do not match.");
     }
     return linked(table, part.index(), whole.index(), context);
   }
@@ -90,7 +116,11 @@ public final class PartitionIndexes {
       IndexDescriptor part = PartitionTree.part(found, indexOid).orElse(null);
       if (part != null) {
         catalog = withoutParts(found, part.oid(), context.with(catalog));
-        catalog = TableAlterations.store(ExpressionColumns.withoutUnused(found.withoutIndex(part.id())), context.with(catalog)).catalog();
+        catalog =
+            TableAlterations.store(
+                    ExpressionColumns.withoutUnused(found.withoutIndex(part.id())),
+                    context.with(catalog))
+                .catalog();
       }
     }
     return catalog;
@@ -99,16 +129,27 @@ public final class PartitionIndexes {
   /// Rows with equal unique keys must meet in one partition, whose index finds them.
   static void requireKeyColumns(TableDescriptor table, IndexDescriptor index) {
     IndexMethod method = index.method();
-if (method != null && method.excludes()) { throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "exclusion constraints are not supported on partitioned tables"); }
-String kind = index.primaryKey() ? "PRIMARY KEY" : "UNIQUE";
+    if (method != null && method.excludes()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "exclusion constraints are not supported on partitioned tables");
+    }
+    String kind = index.primaryKey() ? "PRIMARY KEY" : "UNIQUE";
     for (int id : table.partitioning().keyColumnIds()) {
       if (table.column(id).hidden()) {
-        throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "unsupported " + kind + " constraint with partition key definition")
-            .withDetail(kind + " constraints cannot be used when partition keys include expressions.");
+        throw new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "unsupported " + kind + " constraint with partition key definition")
+            .withDetail(
+                kind + " constraints cannot be used when partition keys include expressions.");
       }
       if (!index.columnIds().contains(id)) {
-        throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "unique constraint on partitioned table must include all partitioning columns")
-            .withDetail("%s constraint on table \"%s\" lacks column \"%s\" which is part of the partition key.".formatted(kind, table.name(), table.column(id).name()));
+        throw new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "unique constraint on partitioned table must include all partitioning columns")
+            .withDetail(
+                "%s constraint on table \"%s\" lacks column \"%s\" which is part of the partition key."
+                    .formatted(kind, table.name(), table.column(id).name()));
       }
     }
   }

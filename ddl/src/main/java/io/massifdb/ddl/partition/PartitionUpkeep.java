@@ -1,42 +1,54 @@
 package io.massifdb.ddl.partition;
 
-import io.massifdb.ddl.DdlContext;
-import io.massifdb.catalog.partition.PartitionTree;
-import java.util.LinkedHashMap;
-import io.massifdb.catalog.descriptor.CheckConstraint;
-import io.massifdb.expression.SqlState;
-import java.util.Map;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.ddl.SchemaChange;
-import java.util.function.Predicate;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.List;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.catalog.dependency.StoredText;
-import io.massifdb.ddl.table.TableAlterations;
-import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.sqlfrontend.tree.Only;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Only;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
-/// After any statement: gives partitions the indexes, checks and row triggers that their parent has got, takes
-/// away those that it has lost, and refuses what would leave a tree at odds with itself.
+/// After any statement: gives partitions the indexes, checks and row triggers that their parent has
+/// got, takes away those that it has lost, and refuses what would leave a tree at odds with itself.
 public final class PartitionUpkeep {
   private PartitionUpkeep() {}
 
   /// @param context before the change
   public static SchemaChange settled(SchemaChange given, Statement statement, DdlContext context) {
-    List<TableDescriptor> tables = Each.filter(given.catalog().tablesChangedSince(context.catalog()), it -> it.isPartitioned() || it.isPartition());
+    List<TableDescriptor> tables =
+        Each.filter(
+            given.catalog().tablesChangedSince(context.catalog()),
+            it -> it.isPartitioned() || it.isPartition());
     if (tables.isEmpty()) {
       return given;
     }
-    if (statement instanceof Statement.CreateIndex create && create.concurrently() && tables.getFirst().isPartitioned()) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "cannot create index on partitioned table \"" + tables.getFirst().name() + "\" concurrently");
+    if (statement instanceof Statement.CreateIndex create
+        && create.concurrently()
+        && tables.getFirst().isPartitioned()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot create index on partitioned table \""
+              + tables.getFirst().name()
+              + "\" concurrently");
     }
-    boolean only = (statement instanceof Statement.CreateIndex create && create.table() instanceof Only) || (statement instanceof Statement.Alter alter && alter.name() instanceof Only);
+    boolean only =
+        (statement instanceof Statement.CreateIndex create && create.table() instanceof Only)
+            || (statement instanceof Statement.Alter alter && alter.name() instanceof Only);
     SchemaChange change = given;
-    for (TableDescriptor found : Each.filter(tables, TableDescriptor::isPartitioned)) { TableDescriptor table = change.catalog().table(found.id()).orElseThrow();
+    for (TableDescriptor found : Each.filter(tables, TableDescriptor::isPartitioned)) {
+      TableDescriptor table = change.catalog().table(found.id()).orElseThrow();
       TableDescriptor old = context.catalog().table(table.id()).orElse(table);
       change = change.then(follow(old, table, only, context.with(change.catalog())));
     }
@@ -55,14 +67,24 @@ public final class PartitionUpkeep {
   /// The catalog in which the parent of a table no longer lists it.
   public static CatalogSnapshot unlinked(TableDescriptor table, CatalogSnapshot catalog) {
     TableDescriptor parent = PartitionTree.parent(catalog, table);
-    return parent == null ? catalog : catalog.with(parent.withPartitioning(parent.partitioning().withoutPartition(table.id())).withVersion(parent.version() + 1));
+    return parent == null
+        ? catalog
+        : catalog.with(
+            parent
+                .withPartitioning(parent.partitioning().withoutPartition(table.id()))
+                .withVersion(parent.version() + 1));
   }
 
-  private static SchemaChange follow(TableDescriptor old, TableDescriptor table, boolean only, DdlContext context) {
+  private static SchemaChange follow(
+      TableDescriptor old, TableDescriptor table, boolean only, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (IndexDescriptor index : PartitionIndexes.of(old)) {
       if (!has(table, index.oid())) {
-        change = change.then(SchemaChange.of(PartitionIndexes.withoutParts(table, index.oid(), context.with(change.catalog()))));
+        change =
+            change.then(
+                SchemaChange.of(
+                    PartitionIndexes.withoutParts(
+                        table, index.oid(), context.with(change.catalog()))));
       }
     }
     for (IndexDescriptor index : PartitionIndexes.of(table)) {
@@ -70,15 +92,22 @@ public final class PartitionUpkeep {
         change = change.then(PartitionIndexes.extend(table, index, context.with(change.catalog())));
       }
     }
-    if (old.checks().equals(table.checks()) && old.columns().equals(table.columns()) && old.triggers().equals(table.triggers())) {
+    if (old.checks().equals(table.checks())
+        && old.columns().equals(table.columns())
+        && old.triggers().equals(table.triggers())) {
       return change;
     }
-    for (TableDescriptor below : PartitionTree.subtree(change.catalog(), table).stream().skip(1).toList()) {
+    for (TableDescriptor below :
+        PartitionTree.subtree(change.catalog(), table).stream().skip(1).toList()) {
       TableDescriptor constrained = withConstraints(below, old, table);
       if (only && !constrained.equals(below)) {
-          throw new SqlException(SqlState.INVALID_TABLE_DEFINITION, "constraint must be added to child tables too"); }
- TableDescriptor followed = PartitionTriggers.following(constrained, old.triggers(), table, only, context);
- if (!followed.equals(below)) { change = change.then(TableAlterations.store(followed, context.with(change.catalog())));
+        throw new SqlException(
+            SqlState.INVALID_TABLE_DEFINITION, "constraint must be added to child tables too");
+      }
+      TableDescriptor followed =
+          PartitionTriggers.following(constrained, old.triggers(), table, only, context);
+      if (!followed.equals(below)) {
+        change = change.then(TableAlterations.store(followed, context.with(change.catalog())));
       }
     }
     return change;
@@ -88,48 +117,87 @@ public final class PartitionUpkeep {
     return Each.any(table.allIndexes(), it -> it.oid() == indexOid);
   }
 
-  /// With the checks and NOT NULL of an ancestor, whose own validation reads the rows of all leaves.
-  private static TableDescriptor withConstraints(TableDescriptor table, TableDescriptor old, TableDescriptor ancestor) {
+  /// With the checks and NOT NULL of an ancestor, whose own validation reads the rows of all
+  /// leaves.
+  private static TableDescriptor withConstraints(
+      TableDescriptor table, TableDescriptor old, TableDescriptor ancestor) {
     Map<String, CheckConstraint> checks = new LinkedHashMap<>();
     table.checks().forEach(it -> checks.put(it.name(), it));
-    old.checks().stream().filter(it -> !ancestor.hasConstraint(it.name())).forEach(it -> checks.remove(it.name()));
+    old.checks().stream()
+        .filter(it -> !ancestor.hasConstraint(it.name()))
+        .forEach(it -> checks.remove(it.name()));
     for (CheckConstraint check : ancestor.checks()) {
       String text = PartitionTree.text(ancestor, check.expressionSql(), table);
       CheckConstraint present = checks.get(check.name());
-      if (present == null ? table.hasConstraint(check.name()) : !old.hasConstraint(check.name()) && !present.expressionSql().equals(text)) {
-        throw new SqlException(SqlState.DUPLICATE_OBJECT, "constraint \"%s\" for relation \"%s\" already exists".formatted(check.name(), table.name()));
+      if (present == null
+          ? table.hasConstraint(check.name())
+          : !old.hasConstraint(check.name()) && !present.expressionSql().equals(text)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            "constraint \"%s\" for relation \"%s\" already exists"
+                .formatted(check.name(), table.name()));
       }
-      checks.put(check.name(), new CheckConstraint(check.name(), text, StoredText.ownColumns(text), check.validated() || (present != null && present.validated())));
+      checks.put(
+          check.name(),
+          new CheckConstraint(
+              check.name(),
+              text,
+              StoredText.ownColumns(text),
+              check.validated() || (present != null && present.validated())));
     }
     TableDescriptor result = table.withChecks(List.copyOf(checks.values()));
     for (ColumnDescriptor column : Each.filter(ancestor.visibleColumns(), it -> !it.nullable())) {
-      result = result.withColumn(table.column(column.name()).orElseThrow().id(), it -> it.withNullable(false));
+      result =
+          result.withColumn(
+              table.column(column.name()).orElseThrow().id(), it -> it.withNullable(false));
     }
     return result;
   }
 
-  private static void requireSound(TableDescriptor table, TableDescriptor old, CatalogSnapshot catalog) {
+  private static void requireSound(
+      TableDescriptor table, TableDescriptor old, CatalogSnapshot catalog) {
     if (table.isPartitioned()) {
-      if (Each.any(table.partitioning().keyColumnIds(), id -> !table.column(id).state().isPublic())) {
-        throw new SqlException(SqlState.DEPENDENT_OBJECTS_STILL_EXIST, "cannot drop what the partition key of relation \"" + table.name() + "\" depends on");
+      if (Each.any(
+          table.partitioning().keyColumnIds(), id -> !table.column(id).state().isPublic())) {
+        throw new SqlException(
+            SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+            "cannot drop what the partition key of relation \"" + table.name() + "\" depends on");
       }
-      PartitionIndexes.of(table).stream().filter(it -> it.unique() || it.constraint()).forEach(it -> PartitionIndexes.requireKeyColumns(table, it));
+      PartitionIndexes.of(table).stream()
+          .filter(it -> it.unique() || it.constraint())
+          .forEach(it -> PartitionIndexes.requireKeyColumns(table, it));
     }
     TableDescriptor parent = PartitionTree.parent(catalog, table);
-PartitionTriggers.requireSound(table, old, parent);
-for (IndexDescriptor index : old.allIndexes()) {
+    PartitionTriggers.requireSound(table, old, parent);
+    for (IndexDescriptor index : old.allIndexes()) {
       long whole = PartitionTree.parentIndex(old, index);
       if (parent != null && has(parent, whole) && !has(table, index.oid())) {
-        String name = parent.allIndexes().stream().filter(it -> it.oid() == whole).findFirst().orElseThrow().name();
-        throw new SqlException(SqlState.DEPENDENT_OBJECTS_STILL_EXIST, "cannot drop index %s because index %s requires it".formatted(index.name(), name)).withHint("You can drop index " + name + " instead.");
+        String name =
+            parent.allIndexes().stream()
+                .filter(it -> it.oid() == whole)
+                .findFirst()
+                .orElseThrow()
+                .name();
+        throw new SqlException(
+                SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+                "cannot drop index %s because index %s requires it".formatted(index.name(), name))
+            .withHint("You can drop index " + name + " instead.");
       }
     }
   }
 
   /// A partitioned table has no rows of its own to compute.
   private static SchemaChange withoutRowWork(SchemaChange change) {
-    Predicate<Long> stores = id -> change.catalog().table(id).filter(TableDescriptor::isPartitioned).isEmpty();
-    return new SchemaChange(change.catalog(), change.newIndexes(), Each.filter(change.newDefaults(), it -> stores.test(it.tableId())), change.checks(),
-        Each.filter(change.newValues(), it -> stores.test(it.tableId())), Each.filter(change.rewrites(), it -> stores.test(it.old().id())), change.restarts(), change.notices());
+    Predicate<Long> stores =
+        id -> change.catalog().table(id).filter(TableDescriptor::isPartitioned).isEmpty();
+    return new SchemaChange(
+        change.catalog(),
+        change.newIndexes(),
+        Each.filter(change.newDefaults(), it -> stores.test(it.tableId())),
+        change.checks(),
+        Each.filter(change.newValues(), it -> stores.test(it.tableId())),
+        Each.filter(change.rewrites(), it -> stores.test(it.old().id())),
+        change.restarts(),
+        change.notices());
   }
 }

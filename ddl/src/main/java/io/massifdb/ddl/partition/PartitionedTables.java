@@ -2,27 +2,28 @@ package io.massifdb.ddl.partition;
 
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
-import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.table.ColumnTypes;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.codec.PartitionHash;
-import io.massifdb.sqlfrontend.tree.PartitionClauses;
-import java.util.List;
-import io.massifdb.expression.type.SqlType;
+
 import io.massifdb.catalog.dependency.StoredText;
-import io.massifdb.ddl.table.ExpressionColumns;
-import io.massifdb.catalog.descriptor.Partitioning;
-import java.util.ArrayList;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import org.apache.calcite.sql.SqlIdentifier;
-import java.util.Set;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.ColumnTypes;
+import io.massifdb.ddl.table.ExpressionColumns;
+import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.PartitionHash;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.PartitionClauses;
+import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TableLike.Including;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
 
 /// CREATE TABLE with PARTITION BY or PARTITION OF.
 public final class PartitionedTables {
@@ -33,8 +34,15 @@ public final class PartitionedTables {
   public static SchemaChange create(Statement.CreateTable written, DdlContext context) {
     PartitionClauses.Of of = written.partitions().of();
     TableDescriptor parent = of == null ? null : parent(of.parent(), context);
-    SchemaChange change = TableDefinition.create(ColumnTypes.resolved(of == null ? written : like(written, of.parent()), context), context);
-    TableDescriptor table = change.catalog().tablesChangedSince(context.catalog()).stream().filter(it -> context.catalog().table(it.id()).isEmpty()).findFirst().orElse(null);
+    SchemaChange change =
+        TableDefinition.create(
+            ColumnTypes.resolved(of == null ? written : like(written, of.parent()), context),
+            context);
+    TableDescriptor table =
+        change.catalog().tablesChangedSince(context.catalog()).stream()
+            .filter(it -> context.catalog().table(it.id()).isEmpty())
+            .findFirst()
+            .orElse(null);
     if (table == null) {
       return change; // IF NOT EXISTS
     }
@@ -46,47 +54,84 @@ public final class PartitionedTables {
       table = withOptions(table, written.columns());
     }
     change = change.then(SchemaChange.of(change.catalog().with(table)));
-    return of == null || parent == null ? change : change.then(Attachments.ofNew(parent.id(), table, of.bound(), context.with(change.catalog())));
+    return of == null || parent == null
+        ? change
+        : change.then(
+            Attachments.ofNew(parent.id(), table, of.bound(), context.with(change.catalog())));
   }
 
   private static TableDescriptor parent(SqlIdentifier name, DdlContext context) {
     TableDescriptor parent = context.table(name);
     context.requireOwner(parent);
     if (!parent.isPartitioned()) {
-      throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, "\"" + parent.name() + "\" is not partitioned");
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "\"" + parent.name() + "\" is not partitioned");
     }
     return parent;
   }
 
   /// A partition begins as a copy of its parent.
   private static Statement.CreateTable like(Statement.CreateTable written, SqlIdentifier parent) {
-    Statement.TableLike like = new Statement.TableLike(parent, 0, Set.of(Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES));
-    return new Statement.CreateTable(written.name(), written.ifNotExists(), written.temporary(), written.onCommit(), List.of(), written.constraints(), List.of(like), written.options());
+    Statement.TableLike like =
+        new Statement.TableLike(
+            parent,
+            0,
+            Set.of(
+                Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES));
+    return new Statement.CreateTable(
+        written.name(),
+        written.ifNotExists(),
+        written.temporary(),
+        written.onCommit(),
+        List.of(),
+        written.constraints(),
+        List.of(like),
+        written.options());
   }
 
-  private static TableDescriptor withOptions(TableDescriptor table, List<Statement.ColumnDefinition> options) {
+  private static TableDescriptor withOptions(
+      TableDescriptor table, List<Statement.ColumnDefinition> options) {
     TableDescriptor result = table;
     for (Statement.ColumnDefinition option : options) {
       int id = column(table, option.name(), "").id();
       if (option.filling() != ColumnDescriptor.Filling.DEFAULT) {
-        throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, (option.serial() ? "identity" : "generated") + " columns are not supported on partitions");
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            (option.serial() ? "identity" : "generated")
+                + " columns are not supported on partitions");
       }
       Statement.Expression value = option.defaultValue();
-      result = result.withColumn(id, it -> it.withNullable(it.nullable() && !Boolean.FALSE.equals(option.nullable())).withDefault(value == null ? it.defaultSql() : value.sql()));
+      result =
+          result.withColumn(
+              id,
+              it ->
+                  it.withNullable(it.nullable() && !Boolean.FALSE.equals(option.nullable()))
+                      .withDefault(value == null ? it.defaultSql() : value.sql()));
     }
     return result;
   }
 
   private static ColumnDescriptor column(TableDescriptor table, SqlIdentifier name, String use) {
-    return table.column(last(name)).filter(it -> !it.hidden()).orElseThrow(() -> new SqlException(SqlState.UNDEFINED_COLUMN, "column \"" + last(name) + "\" " + use + "does not exist"));
+    return table
+        .column(last(name))
+        .filter(it -> !it.hidden())
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.UNDEFINED_COLUMN,
+                "column \"" + last(name) + "\" " + use + "does not exist"));
   }
 
-  private static TableDescriptor partitioned(TableDescriptor plain, PartitionClauses.By by, DdlContext context) {
+  private static TableDescriptor partitioned(
+      TableDescriptor plain, PartitionClauses.By by, DdlContext context) {
     if (by.keys().size() > KEY_COLUMNS_MAX) {
-      throw new SqlException(SqlState.TOO_MANY_COLUMNS, "cannot partition using more than " + KEY_COLUMNS_MAX + " columns");
+      throw new SqlException(
+          SqlState.TOO_MANY_COLUMNS,
+          "cannot partition using more than " + KEY_COLUMNS_MAX + " columns");
     }
     if (by.strategy() == Partitioning.Strategy.LIST && by.keys().size() > 1) {
-      throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, "cannot use \"list\" partition strategy with more than one column");
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "cannot use \"list\" partition strategy with more than one column");
     }
     TableDescriptor table = plain;
     List<Integer> key = new ArrayList<>();
@@ -94,10 +139,15 @@ public final class PartitionedTables {
       if (element.descending() || element.nullsFirst()) {
         throw new SqlException(SqlState.SYNTAX_ERROR, "a partition key has no sort order");
       }
-      if (element.operatorClass() != null) { throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "an operator class in a partition key is not supported"); }
-SqlIdentifier named = element.column();
+      if (element.operatorClass() != null) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "an operator class in a partition key is not supported");
+      }
+      SqlIdentifier named = element.column();
       if (named == null) {
-        ExpressionColumns.Added added = ExpressionColumns.add(table, element.expression().sql(), context);
+        ExpressionColumns.Added added =
+            ExpressionColumns.add(table, element.expression().sql(), context);
         table = added.table();
         key.add(added.column().id());
       } else {
@@ -106,27 +156,40 @@ SqlIdentifier named = element.column();
       requireUsable(table, table.column(key.getLast()), by.strategy());
     }
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
-    columns.add(ColumnDescriptor.of(table.nextColumnId(), Partitioning.TABLE_OID, SqlType.OID, true).withHidden(true));
-    columns.add(ColumnDescriptor.of(table.nextColumnId() + 1, Partitioning.ROW_ID, SqlType.INT8, true).withHidden(true));
-    return table.withColumns(columns).withPartitioning(table.partitioning().withKey(by.strategy(), key));
+    columns.add(
+        ColumnDescriptor.of(table.nextColumnId(), Partitioning.TABLE_OID, SqlType.OID, true)
+            .withHidden(true));
+    columns.add(
+        ColumnDescriptor.of(table.nextColumnId() + 1, Partitioning.ROW_ID, SqlType.INT8, true)
+            .withHidden(true));
+    return table
+        .withColumns(columns)
+        .withPartitioning(table.partitioning().withKey(by.strategy(), key));
   }
 
-  private static void requireUsable(TableDescriptor table, ColumnDescriptor key, Partitioning.Strategy strategy) {
+  private static void requireUsable(
+      TableDescriptor table, ColumnDescriptor key, Partitioning.Strategy strategy) {
     List<Integer> read = columnsOf(key);
     if (read.isEmpty()) {
-      throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, "cannot use constant expression as partition key");
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "cannot use constant expression as partition key");
     }
     if (Each.any(read, id -> table.column(id).isGenerated())) {
-      throw new SqlException(SqlState.INVALID_OBJECT_DEFINITION, "cannot use generated column in partition key");
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "cannot use generated column in partition key");
     }
     TableDefinition.requireKeyType(key);
     if (strategy == Partitioning.Strategy.HASH && !PartitionHash.accepts(key.type())) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "hash partitioning by type " + key.type().sqlName() + " is not supported");
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "hash partitioning by type " + key.type().sqlName() + " is not supported");
     }
   }
 
   /// The ids of the visible columns that a part of a key reads.
   static List<Integer> columnsOf(ColumnDescriptor key) {
-    return key.hidden() ? StoredText.ownColumns(requireNonNull(key.defaultSql())) : List.of(key.id());
+    return key.hidden()
+        ? StoredText.ownColumns(requireNonNull(key.defaultSql()))
+        : List.of(key.id());
   }
 }

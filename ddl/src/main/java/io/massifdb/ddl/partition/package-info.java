@@ -1,4 +1,5 @@
-/// DDL of partitioned tables: [PartitionedTables] creates, [Attachments] attaches and detaches, [PartitionAlterations] and [PartitionUpkeep] pass changes down.
+/// DDL of partitioned tables: [PartitionedTables] creates, [Attachments] attaches and detaches,
+/// [PartitionAlterations] and [PartitionUpkeep] pass changes down.
 @NullMarked
 package io.massifdb.ddl.partition;
 

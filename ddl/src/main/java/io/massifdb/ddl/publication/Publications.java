@@ -117,8 +117,9 @@ public final class Publications {
     for (Map.Entry<String, String> option : options.entrySet()) {
       switch (option.getKey()) {
         case "publish" -> result = result.withActions(actions(option.getValue()));
-        
-        case "publish_via_partition_root" -> result = result.withViaRoot(isTrue(option.getKey(), option.getValue()));
+
+        case "publish_via_partition_root" ->
+            result = result.withViaRoot(isTrue(option.getKey(), option.getValue()));
         default ->
             throw new SqlException(
                 SqlState.SYNTAX_ERROR,
@@ -132,7 +133,7 @@ public final class Publications {
     if (!Set.of("true", "false", "on", "off", "1", "0").contains(value.toLowerCase(Locale.ROOT))) {
       throw new SqlException(SqlState.SYNTAX_ERROR, name + " requires a Boolean value");
     }
-return Set.of("true", "on", "1").contains(value.toLowerCase(Locale.ROOT));
+    return Set.of("true", "on", "1").contains(value.toLowerCase(Locale.ROOT));
   }
 
   private static Set<Publication.Action> actions(String list) {
@@ -165,7 +166,10 @@ return Set.of("true", "on", "1").contains(value.toLowerCase(Locale.ROOT));
     return SchemaChange.of(with(publication, context.databaseId(), context.catalog()));
   }
 
-  static CatalogSnapshot with(Publication publication, long databaseId, CatalogSnapshot catalog) { requireFiltersApply(publication, databaseId, catalog); DatabaseDescriptor database = catalog.database(databaseId).orElseThrow(); if (database.publications().contains(publication)) {
+  static CatalogSnapshot with(Publication publication, long databaseId, CatalogSnapshot catalog) {
+    requireFiltersApply(publication, databaseId, catalog);
+    DatabaseDescriptor database = catalog.database(databaseId).orElseThrow();
+    if (database.publications().contains(publication)) {
       return catalog;
     }
     List<Publication> all = others(publication, database);
@@ -174,12 +178,26 @@ return Set.of("true", "on", "1").contains(value.toLowerCase(Locale.ROOT));
     return catalog.with(database.withPublications(all));
   }
 
-  /// Rows that are sent as those of a partition take that table's filter and columns, not its parent's.
-  private static void requireFiltersApply(Publication publication, long databaseId, CatalogSnapshot catalog) {
+  /// Rows that are sent as those of a partition take that table's filter and columns, not its
+  /// parent's.
+  private static void requireFiltersApply(
+      Publication publication, long databaseId, CatalogSnapshot catalog) {
     for (TableDescriptor table : catalog.tables(databaseId)) {
-      if (table.isPartitioned() && !publication.viaRoot() && table.properties().replication().membership(publication.id()).filter(it -> it.filterSql() != null || !it.columnIds().isEmpty()).isPresent()) {
-        throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "cannot use a WHERE clause or a column list for relation \"%s\" in publication \"%s\"".formatted(table.name(), publication.name()))
-          .withDetail("They cannot be used for a partitioned table when publish_via_partition_root is false.");
+      if (table.isPartitioned()
+          && !publication.viaRoot()
+          && table
+              .properties()
+              .replication()
+              .membership(publication.id())
+              .filter(it -> it.filterSql() != null || !it.columnIds().isEmpty())
+              .isPresent()) {
+        throw new SqlException(
+                SqlState.INVALID_PARAMETER_VALUE,
+                "cannot use a WHERE clause or a column list for relation \"%s\" in publication \"%s\""
+                    .formatted(table.name(), publication.name()))
+            .withDetail(
+                "They cannot be used for a partitioned table when publish_via_partition_root is"
+                    + " false.");
       }
     }
   }

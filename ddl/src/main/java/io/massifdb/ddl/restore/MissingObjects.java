@@ -77,11 +77,14 @@ final class MissingObjects {
   }
 
   private TableDescriptor settleParent(TableDescriptor table) {
- if (!table.isPartition() || chosen.containsKey(table.partitioning().parentId())) { return table; }
- remarks.add(describe(table) + " is no partition any more: its parent is not restored");
- return table.withPartitioning(table.partitioning().withParent(0)); }
+    if (!table.isPartition() || chosen.containsKey(table.partitioning().parentId())) {
+      return table;
+    }
+    remarks.add(describe(table) + " is no partition any more: its parent is not restored");
+    return table.withPartitioning(table.partitioning().withParent(0));
+  }
 
- private TableDescriptor settleForeignKeys(TableDescriptor table) {
+  private TableDescriptor settleForeignKeys(TableDescriptor table) {
     List<ForeignKey> kept = new ArrayList<>();
     for (ForeignKey key : table.foreignKeys()) {
       if (chosen.containsKey(key.referencedTableId())) {

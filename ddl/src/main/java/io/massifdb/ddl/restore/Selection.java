@@ -1,6 +1,5 @@
 package io.massifdb.ddl.restore;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
@@ -14,6 +13,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
@@ -28,8 +28,8 @@ import java.util.function.LongPredicate;
 
 /**
  * The objects that a restore takes out of a backup's catalog, under their old ids. Tables bring
- * their partitions, their types, their routines and the sequences that they own. Databases and schemas are listed for
- * every relation, also where the restore only adds to existing ones.
+ * their partitions, their types, their routines and the sequences that they own. Databases and
+ * schemas are listed for every relation, also where the restore only adds to existing ones.
  *
  * @param source the backup's whole catalog
  * @param remarks what was left out, for the user
@@ -47,9 +47,14 @@ public record Selection(
     List<String> remarks = new ArrayList<>();
     Set<Long> ids = Set.copyOf(request.targets().ids());
     Set<Long> withPartitions = new TreeSet<>(ids);
- ids.forEach(id -> source.table(id).ifPresent(table -> PartitionTree.subtree(source, table).forEach(it -> withPartitions.add(it.id()))));
-for (Relation relation : source.relations()) {
-      if (isAskedFor(relation, request, withPartitions) && !isTemporary(relation.schemaId(), source)) {
+    ids.forEach(id ->
+        source
+            .table(id)
+            .ifPresent(table ->
+                PartitionTree.subtree(source, table).forEach(it -> withPartitions.add(it.id()))));
+    for (Relation relation : source.relations()) {
+      if (isAskedFor(relation, request, withPartitions)
+          && !isTemporary(relation.schemaId(), source)) {
         relations.put(relation.id(), withFinishedIndexes(relation, source, remarks));
       }
     }

@@ -55,7 +55,8 @@ public final class ExpressionColumns {
     for (ColumnDescriptor column : table.columns()) {
       if (column.hidden()
           && column.isGenerated()
-          && !table.partitioning().keyColumnIds().contains(column.id()) && table.allIndexes().stream().noneMatch(index -> index.uses(column.id()))) {
+          && !table.partitioning().keyColumnIds().contains(column.id())
+          && table.allIndexes().stream().noneMatch(index -> index.uses(column.id()))) {
         result = result.withColumn(column.id(), ColumnChanges::dropped);
       }
     }

@@ -1,8 +1,5 @@
 package io.massifdb.ddl.table;
 
-import io.massifdb.ddl.partition.PartitionAlterations;
-import io.massifdb.ddl.partition.PartitionIndexes;
-import io.massifdb.sqlfrontend.tree.Only;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.stream.Collectors.toSet;
 
@@ -24,6 +21,8 @@ import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.partition.PartitionAlterations;
+import io.massifdb.ddl.partition.PartitionIndexes;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.role.Owners;
@@ -33,6 +32,7 @@ import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.List;
@@ -103,7 +103,9 @@ public final class TableAlterations {
     if (action instanceof AlterAction.Ignored) {
       return SchemaChange.of(context.catalog());
     }
-    if (action instanceof AlterAction.AttachPartition(var part, var bound) && bound == null) { return PartitionIndexes.attach(found.get(), part, context); }
+    if (action instanceof AlterAction.AttachPartition(var part, var bound) && bound == null) {
+      return PartitionIndexes.attach(found.get(), part, context);
+    }
     if (!(action instanceof AlterAction.RenameTo(var newName))) {
       throw unsupported(action);
     }
@@ -162,7 +164,9 @@ public final class TableAlterations {
     }
     context.requireOwner(found.get());
     return switch (found.get()) {
-      case TableDescriptor table -> PartitionAlterations.alter(table, action, statement.name() instanceof Only, TableAlterations::table, context);
+      case TableDescriptor table ->
+          PartitionAlterations.alter(
+              table, action, statement.name() instanceof Only, TableAlterations::table, context);
       case SequenceDescriptor sequence -> sequence(sequence, action, context);
       case TypeDescriptor _, RoutineDescriptor _ ->
           throw new AssertionError("types have statements of their own");
@@ -244,7 +248,11 @@ public final class TableAlterations {
         yield SchemaChange.of(moved(table, target, context.catalog()));
       }
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
-      case AlterAction.SplitAt _, AlterAction.AttachPartition _, AlterAction.DetachPartition _, AlterAction.Unsplit _, AlterAction.SetLimits _ ->
+      case AlterAction.SplitAt _,
+          AlterAction.AttachPartition _,
+          AlterAction.DetachPartition _,
+          AlterAction.Unsplit _,
+          AlterAction.SetLimits _ ->
           throw unsupported(action);
     };
   }

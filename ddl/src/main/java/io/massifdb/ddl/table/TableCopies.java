@@ -169,12 +169,18 @@ final class TableCopies {
                 like.where(),
                 index.timing()));
       } else if (index.constraint()) {
-        constraints.add(key(source, index)); } } }
+        constraints.add(key(source, index));
+      }
+    }
+  }
 
- static TableConstraint key(TableDescriptor source, IndexDescriptor index) { List<SqlIdentifier> keys = columnNames(source, index.columnIds()); List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds()); return index.primaryKey() || index.id() == source.primary().id()
-                ? new TableConstraint.PrimaryKey(null, keys, stored, index.timing())
-                : new TableConstraint.Unique(
-                    null, keys, stored, index.nullsNotDistinct(), index.timing()); }
+  static TableConstraint key(TableDescriptor source, IndexDescriptor index) {
+    List<SqlIdentifier> keys = columnNames(source, index.columnIds());
+    List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
+    return index.primaryKey() || index.id() == source.primary().id()
+        ? new TableConstraint.PrimaryKey(null, keys, stored, index.timing())
+        : new TableConstraint.Unique(null, keys, stored, index.nullsNotDistinct(), index.timing());
+  }
 
   /** The primary one included, if it was asked for. */
   private static List<IndexDescriptor> indexes(TableDescriptor source) {

@@ -1,44 +1,63 @@
 package io.massifdb.ddl.table;
 
-import io.massifdb.ddl.DdlContext;
-import java.util.Map;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.catalog.descriptor.TableProperties;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.List;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.catalog.CatalogSnapshot;
-import org.apache.calcite.sql.SqlIdentifier;
-import io.massifdb.ddl.index.IndexDefinition;
-import org.apache.calcite.sql.parser.SqlParserPos;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexDefinition;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
 
 /// What the DDL of partitions asks of that of tables.
 public final class TableParts {
   private TableParts() {}
 
   /// Gives a table an index or a key like that of another with the same columns.
-  public static SchemaChange copyIndex(TableDescriptor source, IndexDescriptor index, TableDescriptor table, DdlContext context) {
+  public static SchemaChange copyIndex(
+      TableDescriptor source, IndexDescriptor index, TableDescriptor table, DdlContext context) {
     TableCopies copies = copies(table, context);
-    return index.constraint() ? ConstraintChanges.add(table, TableCopies.key(source, index), false, context) : IndexDefinition.create(copies.index(source, index), context);
+    return index.constraint()
+        ? ConstraintChanges.add(table, TableCopies.key(source, index), false, context)
+        : IndexDefinition.create(copies.index(source, index), context);
   }
 
   /// Whether two indexes would be made by the same statement, but for the names.
-  public static boolean areAlike(TableDescriptor source, IndexDescriptor index, TableDescriptor table, IndexDescriptor other, DdlContext context) {
+  public static boolean areAlike(
+      TableDescriptor source,
+      IndexDescriptor index,
+      TableDescriptor table,
+      IndexDescriptor other,
+      DdlContext context) {
     TableCopies copies = copies(table, context);
     // The names in a statement are equal only as texts.
     return copies.index(source, index).toString().equals(copies.index(table, other).toString());
   }
 
   /// The check of a table's rows against a foreign key.
-  public static SchemaChange checked(CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
+  public static SchemaChange checked(
+      CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
     return ForeignKeyDefinition.checked(catalog, table, key);
   }
 
   private static TableCopies copies(TableDescriptor table, DdlContext context) {
     String schema = context.catalog().schema(table.schemaId()).orElseThrow().name();
     SqlIdentifier name = new SqlIdentifier(List.of(schema, table.name()), SqlParserPos.ZERO);
-    return new TableCopies(new Statement.CreateTable(name, false, false, TableProperties.OnCommit.KEEP, List.of(), List.of(), List.of(), Map.of()), context);
+    return new TableCopies(
+        new Statement.CreateTable(
+            name,
+            false,
+            false,
+            TableProperties.OnCommit.KEEP,
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of()),
+        context);
   }
 }

@@ -1,16 +1,16 @@
 package io.massifdb.ddl.table;
 
-import io.massifdb.expression.collect.Each;
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Definitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,14 @@ public final class Truncation {
     for (SqlIdentifier name : statement.tables()) {
       TableDescriptor table = context.table(name);
       context.requirePrivilege("truncate", table);
-      if (name instanceof Only && table.isPartitioned()) { throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot truncate only a partitioned table").withHint("Do not specify the ONLY keyword, or use TRUNCATE ONLY on the partitions directly."); }
- add(table, tables, context);
+      if (name instanceof Only && table.isPartitioned()) {
+        throw new SqlException(
+                SqlState.WRONG_OBJECT_TYPE, "cannot truncate only a partitioned table")
+            .withHint(
+                "Do not specify the ONLY keyword, or use TRUNCATE ONLY on the partitions"
+                    + " directly.");
+      }
+      add(table, tables, context);
     }
     for (int i = 0; i < tables.size(); i++) {
       TableDescriptor parent = tables.get(i);
@@ -44,15 +50,23 @@ public final class Truncation {
                     .formatted(child.name()));
           }
           context.requirePrivilege("truncate", child);
-          add(child, tables, context); } } } return tables; }
+          add(child, tables, context);
+        }
+      }
+    }
+    return tables;
+  }
 
   private static void add(TableDescriptor table, List<TableDescriptor> tables, DdlContext context) {
-    tables.addAll(Each.filter(PartitionTree.subtree(context.catalog(), table), it -> !tables.contains(it)));
+    tables.addAll(
+        Each.filter(PartitionTree.subtree(context.catalog(), table), it -> !tables.contains(it)));
   }
 
   /** A foreign key to a partitioned table refers to rows of each partition. */
   private static List<TableDescriptor> referencing(TableDescriptor table, CatalogSnapshot catalog) {
-    return PartitionTree.lineage(catalog, table).stream().flatMap(it -> catalog.referencing(it.id()).stream()).toList();
+    return PartitionTree.lineage(catalog, table).stream()
+        .flatMap(it -> catalog.referencing(it.id()).stream())
+        .toList();
   }
 
   /**

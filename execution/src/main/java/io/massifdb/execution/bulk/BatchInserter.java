@@ -1,17 +1,16 @@
 package io.massifdb.execution.bulk;
 
-import io.massifdb.execution.write.PartitionedWriteOperator;
-import io.massifdb.sqlfrontend.plpgsql.Place;
-import io.massifdb.execution.write.LeafWriters;
-import io.massifdb.execution.OperatorFactory;
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.OperatorFactory;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.InsertOperator;
 import io.massifdb.execution.write.InsteadOfOperator;
+import io.massifdb.execution.write.LeafWriters;
 import io.massifdb.execution.write.MutationOperator;
+import io.massifdb.execution.write.PartitionedWriteOperator;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.vector.Batch;
@@ -23,11 +22,15 @@ import org.jspecify.annotations.Nullable;
 /// Runs `INSERT INTO table (columns) VALUES ($1, $2 ...)` for whole batches of parameter values.
 public final class BatchInserter {
   private final PhysicalPlan.Mutation whole;
-private final PhysicalPlan.Insert plan;
+  private final PhysicalPlan.Insert plan;
   private final List<Expression> row;
   private final Expressions values;
 
-  public BatchInserter(PhysicalPlan.Mutation whole) { this.whole = whole; this.plan = (PhysicalPlan.Insert) (whole instanceof PhysicalPlan.PartitionedWrite routed ? routed.statement() : whole);
+  public BatchInserter(PhysicalPlan.Mutation whole) {
+    this.whole = whole;
+    this.plan =
+        (PhysicalPlan.Insert)
+            (whole instanceof PhysicalPlan.PartitionedWrite routed ? routed.statement() : whole);
     this.row = row(plan.input()).stream().map(BatchInserter::overColumns).toList();
     this.values = new Expressions(row);
   }
@@ -78,10 +81,20 @@ private final PhysicalPlan.Insert plan;
   }
 
   private MutationOperator operator(Operator rows, ExecutionContext context) {
- if (whole instanceof PhysicalPlan.PartitionedWrite routed) { return new PartitionedWriteOperator(routed, rows, new LeafWriters(new OperatorFactory(context)), new ChangedRows(context), context); }
- return plan.duties().ofView() ? InsteadOfOperator.of(plan, rows, context) : new InsertOperator(plan, rows, null, new ChangedRows(context), context); }
+    if (whole instanceof PhysicalPlan.PartitionedWrite routed) {
+      return new PartitionedWriteOperator(
+          routed,
+          rows,
+          new LeafWriters(new OperatorFactory(context)),
+          new ChangedRows(context),
+          context);
+    }
+    return plan.duties().ofView()
+        ? InsteadOfOperator.of(plan, rows, context)
+        : new InsertOperator(plan, rows, null, new ChangedRows(context), context);
+  }
 
- /// The row for which [#insert] has failed; null when the failure is not that of one row.
+  /// The row for which [#insert] has failed; null when the failure is not that of one row.
   public RejectedRows.@Nullable Place rejected(
       Batch parameters, SqlException failure, ExecutionContext context) {
     return new RejectedRows(plan, row, context).find(parameters, failure);

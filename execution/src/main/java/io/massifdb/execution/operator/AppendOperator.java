@@ -1,16 +1,16 @@
 package io.massifdb.execution.operator;
 
 import io.massifdb.expression.Expression;
-import java.util.List;
 import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.vector.Batch;
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.HashMap;
-import io.massifdb.planner.plan.PhysicalPlan;
-import org.jspecify.annotations.Nullable;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the partitions that the values of this run leave, one after the other.
 public final class AppendOperator implements Operator {
@@ -25,7 +25,10 @@ public final class AppendOperator implements Operator {
   private int next;
   private @Nullable Operator current;
 
-  public AppendOperator(PhysicalPlan.Append plan, Function<PhysicalPlan, Operator> operators, EvaluationContext context) {
+  public AppendOperator(
+      PhysicalPlan.Append plan,
+      Function<PhysicalPlan, Operator> operators,
+      EvaluationContext context) {
     this.plan = plan;
     this.operators = operators;
     this.context = context;
@@ -35,7 +38,10 @@ public final class AppendOperator implements Operator {
   public void open() {
     chosen.clear();
     next = 0;
-    plan.choice().addTo(chosen, it -> new Expression.Constant(Evaluator.evaluateConstant(it, context), it.type()));
+    plan.choice()
+        .addTo(
+            chosen,
+            it -> new Expression.Constant(Evaluator.evaluateConstant(it, context), it.type()));
   }
 
   @Override
@@ -48,7 +54,9 @@ public final class AppendOperator implements Operator {
     while (current != null || next < chosen.size()) {
       if (current == null) {
         context.checkCancelled();
-        current = inputs.computeIfAbsent(chosen.get(next++), it -> operators.apply(plan.inputs().get(it)));
+        current =
+            inputs.computeIfAbsent(
+                chosen.get(next++), it -> operators.apply(plan.inputs().get(it)));
         current.open();
       }
       Batch batch = current.next(wanted);

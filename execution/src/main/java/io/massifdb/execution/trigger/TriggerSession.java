@@ -25,10 +25,12 @@ public interface TriggerSession {
   }
 
   /// A number that grows whenever a statement of the session begins to write to a table.
- default long writes() { return 0; }
+  default long writes() {
+    return 0;
+  }
 
- /// What [#writes] was after the last such statement on this table, or at some later time.
- default long lastWriteTo(long tableId) {
+  /// What [#writes] was after the last such statement on this table, or at some later time.
+  default long lastWriteTo(long tableId) {
     return 0;
   }
 }

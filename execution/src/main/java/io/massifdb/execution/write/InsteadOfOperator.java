@@ -49,7 +49,7 @@ public final class InsteadOfOperator extends WritingOperator {
       case PhysicalPlan.Update it ->
           new InsteadOfOperator(it, Trigger.Event.UPDATE, input, it.row(), it.returning(), context);
       case PhysicalPlan.PartitionedWrite _ -> throw new AssertionError("a view has no partitions");
-case PhysicalPlan.Delete it ->
+      case PhysicalPlan.Delete it ->
           new InsteadOfOperator(it, Trigger.Event.DELETE, input, null, it.returning(), context);
     };
   }

@@ -1,17 +1,17 @@
 package io.massifdb.execution.write;
 
-import io.massifdb.catalog.layout.TableColumn;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.planner.plan.PartitionTarget;
+import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.trigger.WriteTriggers;
-import io.massifdb.expression.vector.Batch;
-import io.massifdb.execution.ExecutionContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PartitionTarget;
+import org.jspecify.annotations.Nullable;
 
 /// The BEFORE UPDATE triggers of one leaf, over rows of the partitioned table.
 final class LeafUpdateTriggers {
@@ -22,7 +22,11 @@ final class LeafUpdateTriggers {
   private final ChangedRows changed;
   private final EvaluationContext evaluation;
 
-  LeafUpdateTriggers(TableLayout leaf, PartitionTarget.BeforeUpdate plan, ChangedRows changed, ExecutionContext context) {
+  LeafUpdateTriggers(
+      TableLayout leaf,
+      PartitionTarget.BeforeUpdate plan,
+      ChangedRows changed,
+      ExecutionContext context) {
     this.leaf = leaf;
     this.triggers = new WriteTriggers(leaf, plan.duties(), context);
     this.fromParent = new Expressions(plan.fromParent());
@@ -31,12 +35,16 @@ final class LeafUpdateTriggers {
     this.evaluation = context.evaluation();
   }
 
-  /// The new row as the triggers leave it. Null when one skips it, or the statement has changed the old one already.
+  /// The new row as the triggers leave it. Null when one skips it, or the statement has changed the
+  /// old one already.
   ///
   /// @param oldRow a batch of one row without a selection, as `newRow` is
   @Nullable Batch fire(Batch oldRow, Batch newRow) {
     @Nullable Object[] old = inLeaf(oldRow);
-    @Nullable Object[] row = changed.contains(leaf, old) ? null : triggers.before(Trigger.Event.UPDATE, old, inLeaf(newRow));
+    @Nullable Object[] row =
+        changed.contains(leaf, old)
+            ? null
+            : triggers.before(Trigger.Event.UPDATE, old, inLeaf(newRow));
     if (row == null) {
       return null;
     }

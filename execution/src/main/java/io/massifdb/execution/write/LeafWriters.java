@@ -1,13 +1,13 @@
 package io.massifdb.execution.write;
 
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.execution.OperatorFactory;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.planner.plan.Distribution;
 import io.massifdb.execution.operator.BatchBuilder;
-import io.massifdb.expression.vector.Batch;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.Distribution;
+import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// Runs the plans of a partitioned table's leaves, each as often as there are rows for it.
 public final class LeafWriters {

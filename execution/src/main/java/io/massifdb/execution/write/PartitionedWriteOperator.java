@@ -1,30 +1,31 @@
 package io.massifdb.execution.write;
 
 import static java.util.Objects.requireNonNull;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import java.util.Arrays;
+
 import io.massifdb.catalog.descriptor.Trigger;
-import java.util.List;
-import io.massifdb.sqlfrontend.bind.CheckKind;
-import java.util.Map;
 import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.operator.Operator;
-import io.massifdb.planner.plan.RowCheck;
-import java.util.SortedMap;
-import io.massifdb.planner.plan.PartitionTarget;
-import io.massifdb.execution.spill.RowSpool;
-import io.massifdb.execution.operator.Expressions;
-import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.collect.Each;
-import java.util.HashMap;
 import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PartitionTarget;
 import io.massifdb.planner.plan.PhysicalPlan;
-import java.util.function.ObjIntConsumer;
+import io.massifdb.planner.plan.PhysicalPlan.Delete;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
-import io.massifdb.planner.plan.PhysicalPlan.Delete;
+import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.sqlfrontend.bind.CheckKind;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// INSERT, UPDATE or DELETE of a partitioned table. It hands each row to the ordinary operator of
 /// its leaf. A row whose key leaves its partition is deleted there and inserted into another.
@@ -41,16 +42,30 @@ public final class PartitionedWriteOperator extends WritingOperator {
 
   private final Map<Integer, LeafUpdateTriggers> updateTriggers = new HashMap<>();
 
-  public PartitionedWriteOperator(PhysicalPlan.PartitionedWrite plan, Operator input, LeafWriters leaves, ChangedRows changed, ExecutionContext context) {
+  public PartitionedWriteOperator(
+      PhysicalPlan.PartitionedWrite plan,
+      Operator input,
+      LeafWriters leaves,
+      ChangedRows changed,
+      ExecutionContext context) {
     super(plan, input, plan.returning(), context);
     this.plan = plan;
     this.leaves = leaves;
     this.changed = changed;
     this.router = new RowRouter(plan.routing(), context.evaluation());
     this.width = table.columns().size();
-    this.newRow = new Expressions(plan.statement() instanceof Insert it ? it.row() : plan.statement() instanceof Update it ? it.row() : List.of());
-    List<RowCheck> checks = plan.statement() instanceof Insert it ? it.checks() : plan.statement() instanceof Update it ? it.checks() : List.of();
-    this.bounds = new RowConstraints(table, Each.filter(checks, it -> it.kind() == CheckKind.PARTITION), context);
+    this.newRow =
+        new Expressions(
+            plan.statement() instanceof Insert it
+                ? it.row()
+                : plan.statement() instanceof Update it ? it.row() : List.of());
+    List<RowCheck> checks =
+        plan.statement() instanceof Insert it
+            ? it.checks()
+            : plan.statement() instanceof Update it ? it.checks() : List.of();
+    this.bounds =
+        new RowConstraints(
+            table, Each.filter(checks, it -> it.kind() == CheckKind.PARTITION), context);
   }
 
   @Override
@@ -60,15 +75,29 @@ public final class PartitionedWriteOperator extends WritingOperator {
     // A join may name a row twice, and a leaf's operator sees only a part of the rows at a time.
     boolean tracks = plan.moves() || rows.isOnDisk();
     switch (plan.statement()) {
-      case Insert _ -> rows.forEach(batch -> { if (batch.size() > 0) { inserted(insert(newRows(batch))); } });
+      case Insert _ ->
+          rows.forEach(batch -> {
+            if (batch.size() > 0) {
+              inserted(insert(newRows(batch)));
+            }
+          });
       case Update update -> rows.forEach(batch -> update(update, batch, tracks));
-      case Delete _ -> rows.forEach(batch -> byLeaf(batch, 0, tracks).forEach((leaf, some) -> deleted(leaves.run(requireNonNull(plan.targets().get(leaf).delete()), some))));
+      case Delete _ ->
+          rows.forEach(batch ->
+              byLeaf(batch, 0, tracks)
+                  .forEach((leaf, some) ->
+                      deleted(
+                          leaves.run(requireNonNull(plan.targets().get(leaf).delete()), some))));
       case PhysicalPlan.PartitionedWrite _ -> throw new AssertionError("routed twice");
     }
   }
 
   private Batch newRows(Batch input) {
-    return new Batch(input.rowCount(), newRow.evaluate(input, context.evaluation()), input.selection(), input.size());
+    return new Batch(
+        input.rowCount(),
+        newRow.evaluate(input, context.evaluation()),
+        input.selection(),
+        input.size());
   }
 
   /// Returns what the leaves return, in the order of the given rows unless some were not written.
@@ -77,11 +106,13 @@ public final class PartitionedWriteOperator extends WritingOperator {
     int[] targets = router.targets(rows);
     BatchBuilder ordered = new BatchBuilder(insertInto(targets[rows.row(0)]).types());
     if (plan.firesRowTriggers()) {
-      RowRouter.forEachRun(rows, targets, (run, leaf) -> append(leaves.run(insertInto(leaf), run), ordered));
+      RowRouter.forEachRun(
+          rows, targets, (run, leaf) -> append(leaves.run(insertInto(leaf), run), ordered));
       return ordered.take();
     }
     Map<Integer, Batch> written = new HashMap<>();
-    RowRouter.groups(rows, row -> targets[row]).forEach((leaf, some) -> written.put(leaf, leaves.run(insertInto(leaf), some)));
+    RowRouter.groups(rows, row -> targets[row])
+        .forEach((leaf, some) -> written.put(leaf, leaves.run(insertInto(leaf), some)));
     if (written.size() == 1) {
       return written.values().iterator().next();
     }
@@ -132,26 +163,35 @@ public final class PartitionedWriteOperator extends WritingOperator {
     int leaf = leafOf(old, 0, 0);
     PartitionTarget target = plan.targets().get(leaf);
     PartitionTarget.BeforeUpdate before = target.before();
-    return before == null ? row : updateTriggers.computeIfAbsent(leaf, _ -> new LeafUpdateTriggers(target.table(), before, changed, context)).fire(old, row);
+    return before == null
+        ? row
+        : updateTriggers
+            .computeIfAbsent(
+                leaf, _ -> new LeafUpdateTriggers(target.table(), before, changed, context))
+            .fire(old, row);
   }
 
   /// @param pairs each new row followed by its input row
   private void store(Update update, Batch pairs, boolean tracks) {
     bounds.testChecks(pairs);
     int[] targets = plan.moves() ? router.targets(pairs) : null;
-    BatchBuilder moved = new BatchBuilder(Stream.concat(tableTypes().stream(), update.input().types().stream()).toList());
-    byLeaf(pairs, width, tracks).forEach((leaf, some) -> {
-      PartitionTarget target = plan.targets().get(leaf);
-      Map<Integer, Batch> byStaying = RowRouter.groups(some, row -> targets == null || targets[row] == leaf ? 1 : 0);
-      Batch leaving = byStaying.get(0);
-      if (leaving != null) {
-        append(leaves.run(requireNonNull(target.delete()), leaving), moved);
-      }
-      Batch staying = byStaying.get(1);
-      if (staying != null) {
-        updated(leaves.run(requireNonNull(target.update()), staying));
-      }
-    });
+    BatchBuilder moved =
+        new BatchBuilder(
+            Stream.concat(tableTypes().stream(), update.input().types().stream()).toList());
+    byLeaf(pairs, width, tracks)
+        .forEach((leaf, some) -> {
+          PartitionTarget target = plan.targets().get(leaf);
+          Map<Integer, Batch> byStaying =
+              RowRouter.groups(some, row -> targets == null || targets[row] == leaf ? 1 : 0);
+          Batch leaving = byStaying.get(0);
+          if (leaving != null) {
+            append(leaves.run(requireNonNull(target.delete()), leaving), moved);
+          }
+          Batch staying = byStaying.get(1);
+          if (staying != null) {
+            updated(leaves.run(requireNonNull(target.update()), staying));
+          }
+        });
     if (moved.size() > 0) {
       moveIn(update, moved.take());
     }
@@ -159,13 +199,18 @@ public final class PartitionedWriteOperator extends WritingOperator {
 
   private void moveIn(Update update, Batch pairs) {
     Batch inserted = insert(new Batch(pairs.size(), Arrays.copyOf(pairs.columns(), width)));
-    ReferenceWatch references = new ReferenceWatch(table, List.of(), update.referenced(), List.of(), context);
+    ReferenceWatch references =
+        new ReferenceWatch(table, List.of(), update.referenced(), List.of(), context);
     if (inserted.size() == 0) {
       // A trigger has skipped the one row, which is gone then.
       references.removed(new RowWrites(pairs).row(0, width, 2 * width), null);
       return;
     }
-    Batch result = beside(inserted, new Batch(pairs.size(), Arrays.copyOfRange(pairs.columns(), width, pairs.columnCount())));
+    Batch result =
+        beside(
+            inserted,
+            new Batch(
+                pairs.size(), Arrays.copyOfRange(pairs.columns(), width, pairs.columnCount())));
     RowWrites rows = new RowWrites(result);
     for (int i = 0; i < result.size(); i++) {
       references.removed(rows.row(i, width, 2 * width), rows.row(i, 0, width));
@@ -176,18 +221,28 @@ public final class PartitionedWriteOperator extends WritingOperator {
   /// @param rows with ON CONFLICT each is followed by the one that it replaced
   private void inserted(Batch rows) {
     int replacedKey = width + table.primary().keyOrdinals().getFirst();
-    done(rows, (written, i) -> {
-      boolean replaces = rows.columnCount() > width && rows.get(i, replacedKey) != null;
-      triggers.after(replaces ? Trigger.Event.UPDATE : Trigger.Event.INSERT, replaces ? written.row(i, width, 2 * width) : null, written.row(i, 0, width));
-    });
+    done(
+        rows,
+        (written, i) -> {
+          boolean replaces = rows.columnCount() > width && rows.get(i, replacedKey) != null;
+          triggers.after(
+              replaces ? Trigger.Event.UPDATE : Trigger.Event.INSERT,
+              replaces ? written.row(i, width, 2 * width) : null,
+              written.row(i, 0, width));
+        });
   }
 
   private void updated(Batch pairs) {
-    done(pairs, (written, i) -> triggers.after(Trigger.Event.UPDATE, written.row(i, width, 2 * width), written.row(i, 0, width)));
+    done(
+        pairs,
+        (written, i) ->
+            triggers.after(
+                Trigger.Event.UPDATE, written.row(i, width, 2 * width), written.row(i, 0, width)));
   }
 
   private void deleted(Batch rows) {
-    done(rows, (written, i) -> triggers.after(Trigger.Event.DELETE, written.row(i, 0, width), null));
+    done(
+        rows, (written, i) -> triggers.after(Trigger.Event.DELETE, written.row(i, 0, width), null));
   }
 
   /// @param transition adds a row to the transition tables of the statement triggers

@@ -32,7 +32,7 @@ public final class ReferenceEvents implements AutoCloseable {
   private @Nullable ReferenceEvents currentPart;
   private boolean notesWritten;
   private final TriggerSession session;
-private final long writesBefore;
+  private final long writesBefore;
   private @Nullable StatementTriggers triggers;
   private boolean borrowsTriggers;
 
@@ -42,18 +42,22 @@ private final long writesBefore;
   }
 
   public ReferenceEvents(TriggerSession session) {
-    this.session = session; this.writesBefore = session.writes();
+    this.session = session;
+    this.writesBefore = session.writes();
   }
 
   /// The events of a statement that is part of another, such as a cascade, and fires its triggers
   /// with those.
-  public ReferenceEvents(TriggerSession session, StatementTriggers ofWhole) { this(session);
+  public ReferenceEvents(TriggerSession session, StatementTriggers ofWhole) {
+    this(session);
     this.triggers = ofWhole;
     this.borrowsTriggers = true;
   }
 
   /// Whether a statement that began after this one may have written to the table.
-  boolean wasWrittenMeanwhile(long tableId) { return session.lastWriteTo(tableId) > writesBefore; }
+  boolean wasWrittenMeanwhile(long tableId) {
+    return session.lastWriteTo(tableId) > writesBefore;
+  }
 
   public TriggerSession session() {
     return session;

@@ -65,9 +65,11 @@ public final class RowConstraints {
   }
 
   /// Without policies and NOT NULL.
-void testChecks(Batch rows) { testChecks(rows, false); }
+  void testChecks(Batch rows) {
+    testChecks(rows, false);
+  }
 
-private void testChecks(Batch rows, boolean ofPolicies) {
+  private void testChecks(Batch rows, boolean ofPolicies) {
     for (int c = 0; c < checks.size(); c++) {
       RowCheck check = checks.get(c);
       if (check.kind().isPolicy() != ofPolicies) {
@@ -126,9 +128,15 @@ private void testChecks(Batch rows, boolean ofPolicies) {
     return switch (check.kind()) {
       case POLICY, POLICY_AFTER_CONFLICT ->
           new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, check.name());
-      case PARTITION -> new SqlException(SqlState.CHECK_VIOLATION, "new row for relation \"" + table.name() + "\" violates partition constraint", detail, null).withSubject(new Subject(table.schemaName(), table.name(), null, null));
-case ROUTED -> new SqlException(SqlState.FEATURE_NOT_SUPPORTED, check.name());
-case VIEW ->
+      case PARTITION ->
+          new SqlException(
+                  SqlState.CHECK_VIOLATION,
+                  "new row for relation \"" + table.name() + "\" violates partition constraint",
+                  detail,
+                  null)
+              .withSubject(new Subject(table.schemaName(), table.name(), null, null));
+      case ROUTED -> new SqlException(SqlState.FEATURE_NOT_SUPPORTED, check.name());
+      case VIEW ->
           new SqlException(
                   SqlState.WITH_CHECK_OPTION_VIOLATION,
                   "new row violates check option for view \"" + check.name() + "\"",

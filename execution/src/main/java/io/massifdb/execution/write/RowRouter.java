@@ -1,25 +1,25 @@
 package io.massifdb.execution.write;
 
-import java.util.function.ObjIntConsumer;
 import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.planner.plan.Routing;
-import io.massifdb.expression.SqlState;
-import java.util.Map;
-import io.massifdb.expression.vector.Batch;
-import java.util.HashMap;
-import io.massifdb.expression.vector.Vector;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.SortedMap;
-import org.jspecify.annotations.Nullable;
-import java.util.TreeMap;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.Routing;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the leaf of each row of a partitioned table.
 final class RowRouter {
@@ -43,10 +43,13 @@ final class RowRouter {
 
   private void route(Routing step, Batch rows, int[] targets) {
     switch (step) {
-      case Routing.Target(int number) -> IntStream.range(0, rows.size()).forEach(i -> targets[rows.row(i)] = number);
+      case Routing.Target(int number) ->
+          IntStream.range(0, rows.size()).forEach(i -> targets[rows.row(i)] = number);
       case Routing.Level level -> {
-        Vector[] values = keys.computeIfAbsent(level, _ -> new Expressions(level.keys())).evaluate(rows, context);
-        groups(rows, row -> partition(level, values, row)).forEach((partition, some) -> route(level.partitions().get(partition), some, targets));
+        Vector[] values =
+            keys.computeIfAbsent(level, _ -> new Expressions(level.keys())).evaluate(rows, context);
+        groups(rows, row -> partition(level, values, row))
+            .forEach((partition, some) -> route(level.partitions().get(partition), some, targets));
       }
     }
   }
@@ -55,7 +58,9 @@ final class RowRouter {
   static SortedMap<Integer, Batch> groups(Batch rows, IntUnaryOperator group) {
     Map<Integer, IntStream.Builder> selections = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
-      selections.computeIfAbsent(group.applyAsInt(rows.row(i)), _ -> IntStream.builder()).add(rows.row(i));
+      selections
+          .computeIfAbsent(group.applyAsInt(rows.row(i)), _ -> IntStream.builder())
+          .add(rows.row(i));
     }
     SortedMap<Integer, Batch> groups = new TreeMap<>();
     selections.forEach((number, builder) -> {
@@ -70,7 +75,9 @@ final class RowRouter {
     int from = 0;
     for (int to = 1; to <= rows.size(); to++) {
       if (to == rows.size() || targets[rows.row(to)] != targets[rows.row(from)]) {
-        action.accept(rows.select(IntStream.range(from, to).map(rows::row).toArray(), to - from), targets[rows.row(from)]);
+        action.accept(
+            rows.select(IntStream.range(from, to).map(rows::row).toArray(), to - from),
+            targets[rows.row(from)]);
         from = to;
       }
     }
@@ -91,10 +98,17 @@ final class RowRouter {
   private SqlException unroutable(Routing.Level level, @Nullable Object[] key) {
     List<String> texts = new ArrayList<>();
     for (Object value : key) {
-      texts.add(value == null ? "null" : TextFormat.format(value, level.scheme().types().get(texts.size()), context));
+      texts.add(
+          value == null
+              ? "null"
+              : TextFormat.format(value, level.scheme().types().get(texts.size()), context));
     }
-    return new SqlException(SqlState.CHECK_VIOLATION, "no partition of relation \"" + level.tableName() + "\" found for row")
-        .withDetail("Partition key of the failing row contains (%s) = (%s).".formatted(String.join(", ", level.keyNames()), String.join(", ", texts)))
+    return new SqlException(
+            SqlState.CHECK_VIOLATION,
+            "no partition of relation \"" + level.tableName() + "\" found for row")
+        .withDetail(
+            "Partition key of the failing row contains (%s) = (%s)."
+                .formatted(String.join(", ", level.keyNames()), String.join(", ", texts)))
         .withSubject(new SqlException.Subject(level.schemaName(), level.tableName(), null, null));
   }
 }

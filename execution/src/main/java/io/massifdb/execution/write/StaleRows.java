@@ -20,15 +20,15 @@ final class StaleRows {
 
   private final TableLayout table;
   private final ExecutionContext context;
-  
 
   StaleRows(TableLayout table, ExecutionContext context) {
     this.table = table;
     this.context = context;
-    
   }
 
-  private boolean mayBeStale() { return context.references().wasWrittenMeanwhile(table.tableId()); }
+  private boolean mayBeStale() {
+    return context.references().wasWrittenMeanwhile(table.tableId());
+  }
 
   /// @param rows each starts with the old table row
   /// @param verb `updated` or `deleted`

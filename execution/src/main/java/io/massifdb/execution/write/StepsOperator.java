@@ -112,7 +112,7 @@ public final class StepsOperator implements MutationOperator {
       case PhysicalPlan.Insert insert -> insert.conflict() != null;
       case PhysicalPlan.Update _, PhysicalPlan.Delete _ -> true;
       case PhysicalPlan.PartitionedWrite write -> changesOldRows(write.statement());
-case WithSteps steps -> steps.children().stream().anyMatch(StepsOperator::changesOldRows);
+      case WithSteps steps -> steps.children().stream().anyMatch(StepsOperator::changesOldRows);
       default -> false;
     };
   }

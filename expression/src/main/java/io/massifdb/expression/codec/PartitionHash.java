@@ -1,22 +1,23 @@
 package io.massifdb.expression.codec;
 
-import io.massifdb.expression.value.DateTimes;
-import java.util.UUID;
-import java.util.Arrays;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.value.Numeric;
-import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.type.TypeKind;
-import io.massifdb.expression.SqlState;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.math.BigDecimal;
-import io.massifdb.expression.type.SqlType;
-import org.jspecify.annotations.Nullable;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Arguments;
+import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.DateTimes;
+import io.massifdb.expression.value.Numeric;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// The hash by which rows are divided among hash partitions. It is PostgreSQL's, because a dump
 /// loads rows straight into the partitions that they were in.
@@ -27,25 +28,33 @@ public final class PartitionHash {
   private PartitionHash() {}
 
   public static void register(FunctionRegistry registry) {
-    registry.lax("satisfies_hash_partition(oid,int4,int4,variadic any) bool", (arguments, site) -> {
-      if (arguments[0] == null || arguments[1] == null || arguments[2] == null) {
-        return false;
-      }
-      long modulus = Arguments.integer(arguments, 1);
-      long remainder = Arguments.integer(arguments, 2);
-      if (remainder < 0 || remainder >= modulus) {
-        throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "remainder for hash partition must be less than modulus");
-      }
-      long hash = of(Arrays.copyOfRange(arguments, 3, arguments.length), site.arguments().subList(3, arguments.length));
-      return Long.remainderUnsigned(hash, modulus) == remainder;
-    });
+    registry.lax(
+        "satisfies_hash_partition(oid,int4,int4,variadic any) bool",
+        (arguments, site) -> {
+          if (arguments[0] == null || arguments[1] == null || arguments[2] == null) {
+            return false;
+          }
+          long modulus = Arguments.integer(arguments, 1);
+          long remainder = Arguments.integer(arguments, 2);
+          if (remainder < 0 || remainder >= modulus) {
+            throw new SqlException(
+                SqlState.INVALID_PARAMETER_VALUE,
+                "remainder for hash partition must be less than modulus");
+          }
+          long hash =
+              of(
+                  Arrays.copyOfRange(arguments, 3, arguments.length),
+                  site.arguments().subList(3, arguments.length));
+          return Long.remainderUnsigned(hash, modulus) == remainder;
+        });
   }
 
   public static boolean accepts(SqlType type) {
     return switch (type.kind()) {
       case BOOLEAN, INT2, INT4, INT8, OID, NUMERIC, FLOAT4, FLOAT8 -> true;
-      case TEXT, VARCHAR, CHAR, NAME -> type.collation() == null || type.collation().deterministic();
-case BYTEA, UUID -> true;
+      case TEXT, VARCHAR, CHAR, NAME ->
+          type.collation() == null || type.collation().deterministic();
+      case BYTEA, UUID -> true;
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> true;
       default -> false;
     };
@@ -66,15 +75,27 @@ case BYTEA, UUID -> true;
   private static long of(Object value, TypeKind kind) {
     return switch (value) {
       case Boolean truth -> ofInteger(truth ? 1 : 0);
-      case Long days when kind == TypeKind.DATE -> ofInteger(DateTimes.isInfiniteDate(days) ? days : days - BinaryFormat.EPOCH_DAYS);
-case Long micros when kind == TypeKind.TIMESTAMP || kind == TypeKind.TIMESTAMPTZ -> ofInteger(DateTimes.isInfinite(micros) ? micros : micros - BinaryFormat.EPOCH_MICROS);
-case Long number -> ofInteger(number);
-      case Double number -> number == 0 ? SEED : ofBytes(buffer(8).putLong(Double.doubleToLongBits(number)).array());
+      case Long days when kind == TypeKind.DATE ->
+          ofInteger(DateTimes.isInfiniteDate(days) ? days : days - BinaryFormat.EPOCH_DAYS);
+      case Long micros when kind == TypeKind.TIMESTAMP || kind == TypeKind.TIMESTAMPTZ ->
+          ofInteger(DateTimes.isInfinite(micros) ? micros : micros - BinaryFormat.EPOCH_MICROS);
+      case Long number -> ofInteger(number);
+      case Double number ->
+          number == 0 ? SEED : ofBytes(buffer(8).putLong(Double.doubleToLongBits(number)).array());
       case Numeric number -> number.isFinite() ? ofDecimal(number.value().abs()) : SEED;
-      case String text -> ofBytes((kind == TypeKind.CHAR ? Casts.stripBlanks(text) : text).getBytes(UTF_8));
+      case String text ->
+          ofBytes((kind == TypeKind.CHAR ? Casts.stripBlanks(text) : text).getBytes(UTF_8));
       case byte[] bytes -> ofBytes(bytes);
-      case UUID uuid -> ofBytes(ByteBuffer.allocate(16).putLong(uuid.getMostSignificantBits()).putLong(uuid.getLeastSignificantBits()).array());
-      default -> throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "hash partitioning does not support values of this type");
+      case UUID uuid ->
+          ofBytes(
+              ByteBuffer.allocate(16)
+                  .putLong(uuid.getMostSignificantBits())
+                  .putLong(uuid.getLeastSignificantBits())
+                  .array());
+      default ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "hash partitioning does not support values of this type");
     };
   }
 

@@ -43,12 +43,16 @@ public final class PostgresHash {
         (arguments, _) -> (long) new PostgresHash(bytes(Arguments.text(arguments, 0)), 0).c);
     registry.strict(
         "hashtextextended(text,int8) int8",
-        (arguments, _) -> extended(bytes(Arguments.text(arguments, 0)), Arguments.integer(arguments, 1)));
+        (arguments, _) ->
+            extended(bytes(Arguments.text(arguments, 0)), Arguments.integer(arguments, 1)));
   }
 
-  static long extended(byte[] key, long seed) { PostgresHash hash = new PostgresHash(key, seed); return ((long) hash.b << 32) | (hash.c & 0xffff_ffffL); }
+  static long extended(byte[] key, long seed) {
+    PostgresHash hash = new PostgresHash(key, seed);
+    return ((long) hash.b << 32) | (hash.c & 0xffff_ffffL);
+  }
 
-static int of(byte[] key) {
+  static int of(byte[] key) {
     return new PostgresHash(key, 0).c;
   }
 

@@ -1,16 +1,16 @@
 package io.massifdb.planner.access;
 
-import java.util.stream.Stream;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import java.util.List;
-import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.plan.Pruning;
-import java.util.ArrayList;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.join.LookupPaths;
 import io.massifdb.planner.plan.ColumnSpan;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.Pruning;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Finds what conditions say of a partition key.
 public final class KeyFacts {
@@ -23,9 +23,13 @@ public final class KeyFacts {
   public static Pruning of(List<Expression> conjuncts, List<Expression> keys) {
     List<Expression> overKeys = conjuncts;
     // Expressions go first, since the columns in them may be keys too.
-    for (Expression key : keys.stream().sorted(Comparator.comparingInt(ExpressionTree::size).reversed()).toList()) {
+    for (Expression key :
+        keys.stream().sorted(Comparator.comparingInt(ExpressionTree::size).reversed()).toList()) {
       Expression column = new Expression.Column(FIRST_KEY + keys.indexOf(key), key.type());
-      overKeys = Each.map(overKeys, it -> ExpressionTree.transform(it, node -> node.equals(key) ? column : node));
+      overKeys =
+          Each.map(
+              overKeys,
+              it -> ExpressionTree.transform(it, node -> node.equals(key) ? column : node));
     }
     return overKeys(overKeys, keys);
   }
@@ -37,11 +41,13 @@ public final class KeyFacts {
       ColumnFact fact = ColumnFact.of(conjunct);
       if (fact != null) {
         int key = fact.column() - FIRST_KEY;
-        if (key >= 0 && Each.all(valueTypes(fact.span()), it -> hasDatumsOf(it, keys.get(key).type()))) {
+        if (key >= 0
+            && Each.all(valueTypes(fact.span()), it -> hasDatumsOf(it, keys.get(key).type()))) {
           facts.add(new Pruning.Fact(key, fact.span()));
         }
       } else if (conjunct instanceof Expression.Or or) {
-        alternatives.add(Each.map(or.operands(), it -> overKeys(ExpressionTree.conjuncts(it), keys)));
+        alternatives.add(
+            Each.map(or.operands(), it -> overKeys(ExpressionTree.conjuncts(it), keys)));
       }
     }
     return new Pruning(facts, alternatives);
@@ -51,7 +57,10 @@ public final class KeyFacts {
     return switch (span) {
       case ColumnSpan.Points points -> Each.map(points.values(), Expression::type);
       case ColumnSpan.Elements elements -> List.of(elements.array().type().elementType());
-      case ColumnSpan.Range range -> Stream.concat(Stream.ofNullable(range.lower()), Stream.ofNullable(range.upper())).map(Expression::type).toList();
+      case ColumnSpan.Range range ->
+          Stream.concat(Stream.ofNullable(range.lower()), Stream.ofNullable(range.upper()))
+              .map(Expression::type)
+              .toList();
       case ColumnSpan.Null _, ColumnSpan.Each _ -> List.of();
     };
   }

@@ -75,8 +75,12 @@ public final class CardinalityEstimator {
               rows(join.left()),
               rows(join.right()),
               share(join.condition(), bothColumns(join)));
-      case PhysicalPlan.Append append -> Math.max(1, append.inputs().stream().mapToDouble(this::rows).sum() / (append.single() ? Math.max(1, append.inputs().size()) : 1));
-case Apply apply -> rows(apply.left()) * 2;
+      case PhysicalPlan.Append append ->
+          Math.max(
+              1,
+              append.inputs().stream().mapToDouble(this::rows).sum()
+                  / (append.single() ? Math.max(1, append.inputs().size()) : 1));
+      case Apply apply -> rows(apply.left()) * 2;
       case SetOperation operation when operation.kind() == SetOperation.Kind.INTERSECT ->
           operation.inputs().stream().mapToDouble(this::rows).min().orElseThrow();
       case SetOperation operation when operation.kind() == SetOperation.Kind.EXCEPT ->

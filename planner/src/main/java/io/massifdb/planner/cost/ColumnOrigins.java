@@ -70,7 +70,8 @@ final class ColumnOrigins {
         yield column < groups.size() ? column(partial.input(), groups.get(column)) : null;
       }
       case Recursion _ -> null;
-case PhysicalPlan.Append append when append.single() && !append.inputs().isEmpty() -> column(append.inputs().getFirst(), column);
+      case PhysicalPlan.Append append when append.single() && !append.inputs().isEmpty() ->
+          column(append.inputs().getFirst(), column);
       case HashJoin join when join.kind().marksRight() -> column(join.right(), column);
       case Binary join -> {
         int width = join.left().columns().size();

@@ -1,6 +1,5 @@
 package io.massifdb.planner.dml;
 
-import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -28,6 +27,7 @@ import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.BoundStatement.ConflictClause;
 import io.massifdb.sqlfrontend.bind.BoundStatement.ConflictUpdate;
 import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.sqlfrontend.bind.Heading;
 import java.util.ArrayList;
 import java.util.List;
@@ -248,12 +248,14 @@ public final class DmlPlanner {
     return column -> column < width ? own.applyAsInt(column) : joined + column - width;
   }
 
-  private List<RowCheck> checks(TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
- List<RowCheck> checks = new ArrayList<>(ownChecks(descriptor, table, row));
- checks.addAll(RowChecks.ofPartition(descriptor, table, "", CheckKind.PARTITION, queries));
- return checks; }
+  private List<RowCheck> checks(
+      TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
+    List<RowCheck> checks = new ArrayList<>(ownChecks(descriptor, table, row));
+    checks.addAll(RowChecks.ofPartition(descriptor, table, "", CheckKind.PARTITION, queries));
+    return checks;
+  }
 
- List<RowCheck> ownChecks(
+  List<RowCheck> ownChecks(
       TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
     List<RowCheck> checks = new ArrayList<>();
     for (BoundStatement.Check check : row.checks()) {

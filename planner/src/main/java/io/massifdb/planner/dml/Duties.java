@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the triggers and the deferrable keys that a change of a table concerns. The row triggers of a partitioned table fire as their clones in its leaves.
+/// Finds the triggers and the deferrable keys that a change of a table concerns. The row triggers
+/// of a partitioned table fire as their clones in its leaves.
 final class Duties {
   private Duties() {}
 
@@ -34,7 +35,8 @@ final class Duties {
     for (Trigger trigger : table.triggers().list()) {
       for (Trigger.Event event : trigger.events()) {
         if (events.contains(event)
-            && trigger.mode() != Trigger.Mode.DISABLED && !(table.isPartitioned() && trigger.forEachRow())
+            && trigger.mode() != Trigger.Mode.DISABLED
+            && !(table.isPartitioned() && trigger.forEachRow())
             && (event != Trigger.Event.UPDATE || watches(trigger, table, assigned))) {
           triggers.add(
               new PlannedTrigger(trigger, event, condition(trigger, table, layout, queries)));

@@ -1,41 +1,42 @@
 package io.massifdb.planner.dml;
 
 import static java.util.Objects.requireNonNull;
-import io.massifdb.sqlfrontend.bind.BoundStatement;
-import io.massifdb.planner.QueryPlanner;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.IntStream;
-import io.massifdb.expression.SqlState;
-import java.util.stream.Stream;
-import io.massifdb.planner.plan.ReferencedKey;
-import io.massifdb.planner.plan.WriteDuties;
+
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.planner.partition.PartitionKeys;
-import java.util.List;
-import io.massifdb.planner.plan.OutputColumn;
-import io.massifdb.sqlfrontend.bind.CheckKind;
-import java.util.Set;
 import io.massifdb.catalog.partition.PartitionTree;
-import java.util.ArrayList;
-import io.massifdb.expression.SqlException;
-import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.planner.plan.Conflict;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.planner.plan.PartitionTarget;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.expression.Expression;
-import java.util.function.Function;
 import io.massifdb.expression.Expression.Column;
-import io.massifdb.planner.plan.PhysicalPlan.Insert;
-import io.massifdb.planner.plan.PhysicalPlan.Update;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.partition.PartitionKeys;
+import io.massifdb.planner.plan.Conflict;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PartitionTarget;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
+import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.Mutation;
+import io.massifdb.planner.plan.PhysicalPlan.Update;
+import io.massifdb.planner.plan.ReferencedKey;
+import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.planner.plan.WriteDuties;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.CheckKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Plans what a change of a partitioned table does to one leaf, with the leaf's own columns,
 /// indexes, constraints and row triggers.
@@ -56,7 +57,8 @@ final class LeafWrites {
 
   /// @param parent the table that the statement names
   /// @param assigned ids of its columns that the statement updates
-  LeafWrites(TableDescriptor parent, TableDescriptor table, List<Integer> assigned, QueryPlanner queries) {
+  LeafWrites(
+      TableDescriptor parent, TableDescriptor table, List<Integer> assigned, QueryPlanner queries) {
     Work.checkpoint();
     this.queries = queries;
     this.plans = new DmlPlanner(queries);
@@ -66,19 +68,26 @@ final class LeafWrites {
     this.layout = queries.layout(table);
     this.row = outputs(table);
     Function<String, Expression> above = PartitionKeys.columnsOf(parent.columns());
-    this.fromParent = Each.map(table.columns(), it -> PartitionKeys.stored(table, it, above, queries));
+    this.fromParent =
+        Each.map(table.columns(), it -> PartitionKeys.stored(table, it, above, queries));
     Function<String, Expression> own = PartitionKeys.columnsOf(table.columns());
     this.toParent = Each.map(parent.columns(), it -> PartitionKeys.shown(it, table, own));
     this.newRow = queries.binder(table.databaseId()).newRow(table);
-    this.assigned = PartitionTree.columnIds(parent, Each.filter(assigned, id -> !parent.column(id).hidden()), table);
+    this.assigned =
+        PartitionTree.columnIds(
+            parent, Each.filter(assigned, id -> !parent.column(id).hidden()), table);
   }
 
   /// @param moves whether an updated row may belong to another leaf
   PartitionTarget target(Mutation whole, boolean moves) {
     return switch (whole) {
-      case Insert insert -> new PartitionTarget(layout, insert(insert.checks(), insert.conflict(), moves), null, null, null);
+      case Insert insert ->
+          new PartitionTarget(
+              layout, insert(insert.checks(), insert.conflict(), moves), null, null, null);
       case Update update -> updating(update, moves);
-      case Delete delete -> new PartitionTarget(layout, null, null, delete(delete.input().columns(), 0, List.of()), null);
+      case Delete delete ->
+          new PartitionTarget(
+              layout, null, null, delete(delete.input().columns(), 0, List.of()), null);
       case PhysicalPlan.PartitionedWrite _ -> throw new AssertionError("routed twice");
     };
   }
@@ -87,49 +96,94 @@ final class LeafWrites {
     List<OutputColumn> given = concat(parentRow, whole.input().columns());
     WriteDuties duties = duties(Set.of(Trigger.Event.UPDATE));
     List<Integer> changed = duties.mayChangeRows() ? null : assigned;
-    Update update = new Update(given, withOldRow(given, parentRow.size()), layout, shifted(fromParent, row.size()),
-        checks(whole.checks()), plans.generated(table, layout, newRow),
-        References.checks(table, layout, queries.catalog(), changed),
-        References.referenced(table, layout, queries.catalog(), changed),
-        concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),
-        duties.only(it -> it.time() == Trigger.Time.AFTER));
+    Update update =
+        new Update(
+            given,
+            withOldRow(given, parentRow.size()),
+            layout,
+            shifted(fromParent, row.size()),
+            checks(whole.checks()),
+            plans.generated(table, layout, newRow),
+            References.checks(table, layout, queries.catalog(), changed),
+            References.referenced(table, layout, queries.catalog(), changed),
+            concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),
+            duties.only(it -> it.time() == Trigger.Time.AFTER));
     if (!moves) {
       return new PartitionTarget(layout, null, update, null, null);
     }
     // For the foreign keys to the whole table, a row that moves is updated, not deleted.
-    List<Long> updated = Each.map(References.referenced(parent, whole.table(), queries.catalog(), null), ReferencedKey::keyOid);
-    return new PartitionTarget(layout, insert(whole.checks(), null, false), update, delete(given, parentRow.size(), updated),
-        duties.mayChangeRows() ? new PartitionTarget.BeforeUpdate(duties.only(it -> it.time() == Trigger.Time.BEFORE), fromParent, toParent) : null);
+    List<Long> updated =
+        Each.map(
+            References.referenced(parent, whole.table(), queries.catalog(), null),
+            ReferencedKey::keyOid);
+    return new PartitionTarget(
+        layout,
+        insert(whole.checks(), null, false),
+        update,
+        delete(given, parentRow.size(), updated),
+        duties.mayChangeRows()
+            ? new PartitionTarget.BeforeUpdate(
+                duties.only(it -> it.time() == Trigger.Time.BEFORE), fromParent, toParent)
+            : null);
   }
 
   /// @param moves whether ON CONFLICT may give a row the key of another leaf
   private Insert insert(List<RowCheck> ofParent, @Nullable Conflict conflict, boolean moves) {
     boolean updates = conflict != null && !assigned.isEmpty();
-    WriteDuties duties = duties(updates ? Set.of(Trigger.Event.INSERT, Trigger.Event.UPDATE) : Set.of(Trigger.Event.INSERT));
+    WriteDuties duties =
+        duties(
+            updates
+                ? Set.of(Trigger.Event.INSERT, Trigger.Event.UPDATE)
+                : Set.of(Trigger.Event.INSERT));
     List<RowCheck> checks = checks(ofParent);
     if (moves || duties.mayChangeRows()) {
-      String refusal = duties.mayChangeRows() ? "moving row to another partition during a BEFORE FOR EACH ROW trigger is not supported" : "invalid ON UPDATE specification";
+      String refusal =
+          duties.mayChangeRows()
+              ? "moving row to another partition during a BEFORE FOR EACH ROW trigger is not"
+                    + " supported"
+              : "invalid ON UPDATE specification";
       checks.addAll(RowChecks.ofPartition(table, layout, refusal, CheckKind.ROUTED, queries));
     }
-    return new Insert(conflict == null ? parentRow : concat(parentRow, parentRow), new PhysicalPlan.Values(parentRow, List.of()), layout, fromParent,
-        checks, plans.generated(table, layout, newRow),
+    return new Insert(
+        conflict == null ? parentRow : concat(parentRow, parentRow),
+        new PhysicalPlan.Values(parentRow, List.of()),
+        layout,
+        fromParent,
+        checks,
+        plans.generated(table, layout, newRow),
         References.checks(table, layout, queries.catalog(), null),
         updates ? References.referenced(table, layout, queries.catalog(), null) : List.of(),
-        conflict == null ? null : conflict(conflict), conflict == null ? toParent : concat(toParent, replaced()), duties);
+        conflict == null ? null : conflict(conflict),
+        conflict == null ? toParent : concat(toParent, replaced()),
+        duties);
   }
 
   /// The row that ON CONFLICT has replaced, all NULL when there was none.
   private List<Expression> replaced() {
     int key = layout.primary().keyOrdinals().getFirst();
     Expression none = new Expression.IsNull(new Column(row.size() + key, row.get(key).type()));
-    return Each.map(shifted(toParent, row.size()), it -> it instanceof Column ? it : new Expression.CaseWhen(List.of(new Expression.When(none, new Expression.Constant(null, it.type()))), it, it.type()));
+    return Each.map(
+        shifted(toParent, row.size()),
+        it ->
+            it instanceof Column
+                ? it
+                : new Expression.CaseWhen(
+                    List.of(new Expression.When(none, new Expression.Constant(null, it.type()))),
+                    it,
+                    it.type()));
   }
 
   /// @param spared the oids of foreign keys for which the row does not go
   private Delete delete(List<OutputColumn> given, int oldRow, List<Long> spared) {
-    return new Delete(given, withOldRow(given, oldRow), layout,
-        Each.filter(References.referenced(table, layout, queries.catalog(), null), it -> !spared.contains(it.keyOid())),
-        read(given, row.size()), duties(Set.of(Trigger.Event.DELETE)));
+    return new Delete(
+        given,
+        withOldRow(given, oldRow),
+        layout,
+        Each.filter(
+            References.referenced(table, layout, queries.catalog(), null),
+            it -> !spared.contains(it.keyOid())),
+        read(given, row.size()),
+        duties(Set.of(Trigger.Event.DELETE)));
   }
 
   /// Statement triggers fire only for the table that the statement names.
@@ -139,7 +193,11 @@ final class LeafWrites {
 
   /// The leaf's form of the old row, which starts at a place of the given rows, and then those.
   private PhysicalPlan withOldRow(List<OutputColumn> given, int oldRow) {
-    return new PhysicalPlan.Compute(concat(row, given), new PhysicalPlan.Values(given, List.of()), null, concat(shifted(fromParent, oldRow), read(given, 0)));
+    return new PhysicalPlan.Compute(
+        concat(row, given),
+        new PhysicalPlan.Values(given, List.of()),
+        null,
+        concat(shifted(fromParent, oldRow), read(given, 0)));
   }
 
   /// The leaf has copies of the parent's constraints, but not the conditions of views and policies.
@@ -154,20 +212,41 @@ final class LeafWrites {
   }
 
   private Conflict conflict(Conflict whole) {
-    List<Integer> arbiters = Each.map(whole.arbiters(), id -> arbiter(table, parent.findIndex(id).orElseThrow()).id());
+    List<Integer> arbiters =
+        Each.map(whole.arbiters(), id -> arbiter(table, parent.findIndex(id).orElseThrow()).id());
     List<Expression> pair = concat(toParent, shifted(toParent, row.size()));
-    return new Conflict(arbiters, switch (whole.action()) {
-      case Conflict.Nothing nothing -> nothing;
-      case Conflict.Assignments action -> new Conflict.Assignments(over(fromParent, over(action.row(), pair)), action.condition() == null ? null : ExpressionTree.substitute(action.condition(), pair));
-      case Conflict.Query(PhysicalPlan query) -> new Conflict.Query(overPair(query, pair));
-    });
+    return new Conflict(
+        arbiters,
+        switch (whole.action()) {
+          case Conflict.Nothing nothing -> nothing;
+          case Conflict.Assignments action ->
+              new Conflict.Assignments(
+                  over(fromParent, over(action.row(), pair)),
+                  action.condition() == null
+                      ? null
+                      : ExpressionTree.substitute(action.condition(), pair));
+          case Conflict.Query(PhysicalPlan query) -> new Conflict.Query(overPair(query, pair));
+        });
   }
 
   /// The query sees the parent's form of the two rows under the id of the leaf's.
   private PhysicalPlan overPair(PhysicalPlan query, List<Expression> pair) {
     List<OutputColumn> columns = concat(parentRow, parentRow);
-    List<Expression> values = Each.map(pair, it -> it instanceof Column column ? new Expression.Correlation(Conflict.ROW, column.index(), column.type()) : it);
-    PhysicalPlan both = new PhysicalPlan.Apply(concat(columns, query.columns()), new PhysicalPlan.Values(columns, List.of(values)), query, JoinKind.INNER, Conflict.ROW, null);
+    List<Expression> values =
+        Each.map(
+            pair,
+            it ->
+                it instanceof Column column
+                    ? new Expression.Correlation(Conflict.ROW, column.index(), column.type())
+                    : it);
+    PhysicalPlan both =
+        new PhysicalPlan.Apply(
+            concat(columns, query.columns()),
+            new PhysicalPlan.Values(columns, List.of(values)),
+            query,
+            JoinKind.INNER,
+            Conflict.ROW,
+            null);
     return new PhysicalPlan.Compute(row, both, null, shifted(fromParent, columns.size()));
   }
 
@@ -175,8 +254,14 @@ final class LeafWrites {
     if (below.id() == parent.id()) {
       return ofParent;
     }
-    IndexDescriptor above = arbiter(requireNonNull(PartitionTree.parent(queries.catalog(), below)), ofParent);
-    return PartitionTree.part(below, above.oid()).orElseThrow(() -> new SqlException(SqlState.INVALID_COLUMN_REFERENCE, "there is no unique or exclusion constraint matching the ON CONFLICT specification"));
+    IndexDescriptor above =
+        arbiter(requireNonNull(PartitionTree.parent(queries.catalog(), below)), ofParent);
+    return PartitionTree.part(below, above.oid())
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.INVALID_COLUMN_REFERENCE,
+                "there is no unique or exclusion constraint matching the ON CONFLICT"
+                    + " specification"));
   }
 
   private static List<OutputColumn> outputs(TableDescriptor table) {
@@ -192,7 +277,9 @@ final class LeafWrites {
   }
 
   private static List<Expression> read(List<OutputColumn> columns, int offset) {
-    return IntStream.range(0, columns.size()).<Expression>mapToObj(i -> new Column(offset + i, columns.get(i).type())).toList();
+    return IntStream.range(0, columns.size())
+        .<Expression>mapToObj(i -> new Column(offset + i, columns.get(i).type()))
+        .toList();
   }
 
   private static <T> List<T> concat(List<T> first, List<T> second) {

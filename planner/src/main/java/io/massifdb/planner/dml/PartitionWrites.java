@@ -1,20 +1,20 @@
 package io.massifdb.planner.dml;
 
-import io.massifdb.sqlfrontend.bind.BoundStatement;
-import io.massifdb.planner.QueryPlanner;
-import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.planner.partition.PartitionKeys;
-import io.massifdb.planner.plan.Routing;
-import java.util.List;
-import io.massifdb.planner.plan.PartitionTarget;
-import java.util.Map;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.ArrayList;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.expression.collect.Each;
-import java.util.HashMap;
-import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.partition.PartitionKeys;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PartitionTarget;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Mutation;
+import io.massifdb.planner.plan.Routing;
+import io.massifdb.sqlfrontend.bind.BoundStatement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /// Plans a change of a partitioned table: beside the plan that an ordinary table would get, one for
 /// each leaf ([LeafWrites]).
@@ -22,36 +22,59 @@ public final class PartitionWrites {
   private PartitionWrites() {}
 
   /// @param whole the plan that takes the statement's table for one that stores rows
-  public static PhysicalPlan of(BoundStatement.Change statement, PhysicalPlan whole, QueryPlanner queries) {
+  public static PhysicalPlan of(
+      BoundStatement.Change statement, PhysicalPlan whole, QueryPlanner queries) {
     TableDescriptor table = statement.table();
     if (!table.isPartitioned()) {
       return whole;
     }
     List<TableDescriptor> leaves = new ArrayList<>();
-    Routing routing = PartitionKeys.routing(table, PartitionKeys.columnsOf(table.columns()), leaves, queries);
+    Routing routing =
+        PartitionKeys.routing(table, PartitionKeys.columnsOf(table.columns()), leaves, queries);
     List<Integer> assigned = assigned(statement);
-    boolean moves = assignsKey(routing, table, assigned) || (!assigned.isEmpty() && Each.any(leaves, PartitionWrites::hasBeforeUpdate));
+    boolean moves =
+        assignsKey(routing, table, assigned)
+            || (!assigned.isEmpty() && Each.any(leaves, PartitionWrites::hasBeforeUpdate));
     Map<Long, Integer> numbers = new HashMap<>();
     leaves.forEach(leaf -> numbers.put(leaf.id(), numbers.size()));
-    List<PartitionTarget> targets = Each.map(leaves, leaf -> new LeafWrites(table, leaf, assigned, queries).target((Mutation) whole, moves));
-    return new PhysicalPlan.PartitionedWrite((Mutation) whole, routing, moves, Each.any(targets, PartitionTarget::hasTriggers), targets, numbers);
+    List<PartitionTarget> targets =
+        Each.map(
+            leaves,
+            leaf -> new LeafWrites(table, leaf, assigned, queries).target((Mutation) whole, moves));
+    return new PhysicalPlan.PartitionedWrite(
+        (Mutation) whole,
+        routing,
+        moves,
+        Each.any(targets, PartitionTarget::hasTriggers),
+        targets,
+        numbers);
   }
 
   private static List<Integer> assigned(BoundStatement.Change statement) {
     return switch (statement) {
       case BoundStatement.Update update -> update.assignedColumnIds();
-      case BoundStatement.Insert insert when insert.onConflict() != null && insert.onConflict().update() != null -> insert.onConflict().update().assignedColumnIds();
+      case BoundStatement.Insert insert
+          when insert.onConflict() != null && insert.onConflict().update() != null ->
+          insert.onConflict().update().assignedColumnIds();
       default -> List.of();
     };
   }
 
-  private static boolean assignsKey(Routing routing, TableDescriptor table, List<Integer> assigned) {
+  private static boolean assignsKey(
+      Routing routing, TableDescriptor table, List<Integer> assigned) {
     return routing instanceof Routing.Level level
-        && (level.keys().stream().flatMap(it -> ExpressionTree.columns(it).stream()).anyMatch(it -> assigned.contains(table.columns().get(it).id()))
+        && (level.keys().stream()
+                .flatMap(it -> ExpressionTree.columns(it).stream())
+                .anyMatch(it -> assigned.contains(table.columns().get(it).id()))
             || Each.any(level.partitions(), it -> assignsKey(it, table, assigned)));
   }
 
   private static boolean hasBeforeUpdate(TableDescriptor leaf) {
-    return Each.any(leaf.triggers().list(), it -> it.forEachRow() && it.time() == Trigger.Time.BEFORE && it.events().contains(Trigger.Event.UPDATE));
+    return Each.any(
+        leaf.triggers().list(),
+        it ->
+            it.forEachRow()
+                && it.time() == Trigger.Time.BEFORE
+                && it.events().contains(Trigger.Event.UPDATE));
   }
 }

@@ -1,17 +1,17 @@
 package io.massifdb.planner.dml;
 
-import io.massifdb.planner.plan.PartitionedKey;
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
 import java.util.ArrayList;
@@ -72,7 +72,8 @@ final class References {
               key.timing().isDeferrable(),
               target,
               parent.name(),
-              key.referencedColumnIds().stream().map(id -> parent.column(id).name()).toList(), parent.isPartitioned() ? new PartitionedKey(catalog, parent, index) : null);
+              key.referencedColumnIds().stream().map(id -> parent.column(id).name()).toList(),
+              parent.isPartitioned() ? new PartitionedKey(catalog, parent, index) : null);
         });
   }
 
@@ -106,16 +107,18 @@ final class References {
     }
     List<ReferencedKey> found = new ArrayList<>();
     // A key that refers to a partitioned table refers to the rows of its partitions.
-for (TableDescriptor whole : PartitionTree.lineage(catalog, table)) { for (TableDescriptor child : catalog.referencing(whole.id())) {
-      for (ForeignKey key : child.foreignKeys()) {
-        if (key.referencedTableId() != whole.id()) { continue; }
-List<Integer> columns = PartitionTree.columnIds(whole, key.referencedColumnIds(), table);
-if (changed == null || columns.stream().anyMatch(changed::contains)) {
-          found.add(
-              new ReferencedKey(
-                  key.oid(),
-                  child.id(),
-                  columns.stream().map(layout::ordinal).toList())); }
+    for (TableDescriptor whole : PartitionTree.lineage(catalog, table)) {
+      for (TableDescriptor child : catalog.referencing(whole.id())) {
+        for (ForeignKey key : child.foreignKeys()) {
+          if (key.referencedTableId() != whole.id()) {
+            continue;
+          }
+          List<Integer> columns = PartitionTree.columnIds(whole, key.referencedColumnIds(), table);
+          if (changed == null || columns.stream().anyMatch(changed::contains)) {
+            found.add(
+                new ReferencedKey(
+                    key.oid(), child.id(), columns.stream().map(layout::ordinal).toList()));
+          }
         }
       }
     }

@@ -1,12 +1,9 @@
 package io.massifdb.planner.dml;
 
-import io.massifdb.catalog.partition.PartitionConstraint;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.sqlfrontend.bind.scope.Clause;
-import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.sqlfrontend.bind.CheckKind;
 import com.google.common.collect.ImmutableSet;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.QueryPlanner;
@@ -15,7 +12,10 @@ import io.massifdb.planner.translate.RelTranslator;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -31,11 +31,25 @@ final class RowChecks {
   private RowChecks() {}
 
   /// That the row lies within the bounds of the table; nothing if any row does.
-  static List<RowCheck> ofPartition(TableDescriptor table, TableLayout layout, String name, CheckKind kind, QueryPlanner queries) {
+  static List<RowCheck> ofPartition(
+      TableDescriptor table,
+      TableLayout layout,
+      String name,
+      CheckKind kind,
+      QueryPlanner queries) {
     String sql = PartitionConstraint.of(queries.catalog(), table);
-    if (sql == null) { return List.of(); }
-    BoundStatement.RowExpressions condition = queries.binder(table.databaseId()).expression(SqlParser.parseExpression(sql).node(), Clause.CHECK, table, null);
-    return List.of(of(new BoundStatement.Check(name, kind, condition), DmlPlanner.publicToLayout(table, layout, 0), queries));
+    if (sql == null) {
+      return List.of();
+    }
+    BoundStatement.RowExpressions condition =
+        queries
+            .binder(table.databaseId())
+            .expression(SqlParser.parseExpression(sql).node(), Clause.CHECK, table, null);
+    return List.of(
+        of(
+            new BoundStatement.Check(name, kind, condition),
+            DmlPlanner.publicToLayout(table, layout, 0),
+            queries));
   }
 
   /// @param places from a public column of the table to its place in the executor's row

@@ -97,9 +97,9 @@ final class ExplainTree {
               + lookup.entries().tableName();
       case PhysicalPlan.LockRows lock -> "Lock Rows on " + lock.tableName();
       case PhysicalPlan.LockPartitionRows lock -> "Lock Rows on " + lock.tableName();
-case PhysicalPlan.Append append -> "Append on " + append.tableName();
-case PhysicalPlan.PartitionedWrite write -> title(write.statement());
-case SystemTableScan scan -> "System Scan on " + scan.table();
+      case PhysicalPlan.Append append -> "Append on " + append.tableName();
+      case PhysicalPlan.PartitionedWrite write -> title(write.statement());
+      case SystemTableScan scan -> "System Scan on " + scan.table();
       case FunctionScan scan -> "Function Scan on " + RoutineFunctions.shownName(scan.function());
       case Values values -> values.rows().isEmpty() ? "Empty Result" : "Values Scan";
       case Compute compute -> compute.projections() == null ? "Filter" : "Project";

@@ -1,6 +1,5 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.planner.partition.PartitionLookups;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
@@ -19,6 +18,7 @@ import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.HashShards;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.partition.PartitionLookups;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.Locking;
@@ -40,9 +40,11 @@ final class JoinBuilder {
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
   private final LookupPaths paths;
-private final PartitionLookups partitions;
+  private final PartitionLookups partitions;
 
-  JoinBuilder(CardinalityEstimator estimator, PlannerSettings settings, PartitionLookups partitions) { this.partitions = partitions;
+  JoinBuilder(
+      CardinalityEstimator estimator, PlannerSettings settings, PartitionLookups partitions) {
+    this.partitions = partitions;
     this.settings = settings;
     this.estimator = estimator;
     this.paths = new LookupPaths(estimator, settings.allows(Technique.INDEX_SCAN));
@@ -81,9 +83,18 @@ private final PartitionLookups partitions;
             ? lookup(kind, left, right, equalities, rest, mayRepeat)
             : null;
     if (lookup == null && settings.allows(Technique.LOOKUP_JOIN)) {
- lookup = intoPartitions(kind, left, right, equalities, rest);
- if (lookup == null && kind == JoinKind.INNER) { lookup = intoPartitions(kind, /* left= */ right, /* right= */ left, Each.map(equalities, JoinBuilder::mirror), rest); } }
-if (lookup != null) {
+      lookup = intoPartitions(kind, left, right, equalities, rest);
+      if (lookup == null && kind == JoinKind.INNER) {
+        lookup =
+            intoPartitions(
+                kind,
+                /* left= */ right,
+                /* right= */ left,
+                Each.map(equalities, JoinBuilder::mirror),
+                rest);
+      }
+    }
+    if (lookup != null) {
       return lookup;
     }
     Piece searched = searched(kind, left, right, conjuncts, !equalities.isEmpty());
@@ -453,13 +464,29 @@ if (lookup != null) {
     return new Piece(found.plan(), found.positions(), rows);
   }
 
-  private @Nullable Piece intoPartitions(JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
-    if (!(right.plan() instanceof PhysicalPlan.Append)) { return null; }
+  private @Nullable Piece intoPartitions(
+      JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
+    if (!(right.plan() instanceof PhysicalPlan.Append)) {
+      return null;
+    }
     Piece shape = shape(kind, left, right);
     Expression condition = ExpressionTree.and(pairs(left, right).map(rest));
-    PhysicalPlan join = partitions.join(shape.plan().columns(), kind, left, right, Each.map(equalities, Equality::conjunct), condition);
-    double share = equalShare(left, right, equalities) * estimator.pairShare(left, right, condition);
-    return join == null ? null : new Piece(join, shape.positions(), CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share));
+    PhysicalPlan join =
+        partitions.join(
+            shape.plan().columns(),
+            kind,
+            left,
+            right,
+            Each.map(equalities, Equality::conjunct),
+            condition);
+    double share =
+        equalShare(left, right, equalities) * estimator.pairShare(left, right, condition);
+    return join == null
+        ? null
+        : new Piece(
+            join,
+            shape.positions(),
+            CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share));
   }
 
   private static Expression shard(

@@ -44,7 +44,13 @@ final class RowCounts implements BuiltInMetadata.RowCount.Handler {
         switch (node) {
           case TableScan scan -> {
             TableDescriptor table = scan.getTable().unwrap(TableDescriptor.class);
-            yield table == null ? UNKNOWN_ROWS : table.isPartitioned() ? table.partitioning().partitions().stream().mapToDouble(it -> statistics.rowCount(it.tableId())).sum() : statistics.rowCount(table.id());
+            yield table == null
+                ? UNKNOWN_ROWS
+                : table.isPartitioned()
+                    ? table.partitioning().partitions().stream()
+                        .mapToDouble(it -> statistics.rowCount(it.tableId()))
+                        .sum()
+                    : statistics.rowCount(table.id());
           }
           case Values values -> values.getTuples().size();
           case Filter filter ->

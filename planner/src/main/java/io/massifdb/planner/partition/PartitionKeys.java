@@ -1,20 +1,21 @@
 package io.massifdb.planner.partition;
 
 import static java.util.Objects.requireNonNull;
-import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.planner.QueryPlanner;
-import io.massifdb.planner.plan.Routing;
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.catalog.descriptor.TableDescriptor;
+
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import java.util.HashMap;
-import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionScheme;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.Routing;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.massifdb.catalog.descriptor.Partitioning;
-import io.massifdb.expression.Expression;
 import java.util.function.Function;
 
 /// Partition keys as expressions over the row of a table higher up.
@@ -22,54 +23,99 @@ public final class PartitionKeys {
   private PartitionKeys() {}
 
   /// @param columns what a visible column is, by its name
-  public static List<Expression> of(TableDescriptor table, Function<String, Expression> columns, QueryPlanner queries) {
-    return Each.map(table.partitioning().keyColumnIds(), id -> value(table, table.column(id), columns, queries));
+  public static List<Expression> of(
+      TableDescriptor table, Function<String, Expression> columns, QueryPlanner queries) {
+    return Each.map(
+        table.partitioning().keyColumnIds(),
+        id -> value(table, table.column(id), columns, queries));
   }
 
   /// Of a visible column, or of a hidden generated one.
-  public static Expression value(TableDescriptor table, ColumnDescriptor column, Function<String, Expression> columns, QueryPlanner queries) {
+  public static Expression value(
+      TableDescriptor table,
+      ColumnDescriptor column,
+      Function<String, Expression> columns,
+      QueryPlanner queries) {
     if (!column.hidden()) {
       return columns.apply(column.name());
     }
-    Expression own = queries.translate(queries.binder(table.databaseId()).generatedValue(table, column), place -> place).getFirst();
-    Expression bare = own instanceof Expression.Cast cast && !cast.explicit() && cast.operand().type().sameKind(cast.type()) ? cast.operand() : own;
-    return ExpressionTree.transform(bare, node -> node instanceof Expression.Column read ? columns.apply(table.publicColumns().get(read.index()).name()) : node);
+    Expression own =
+        queries
+            .translate(
+                queries.binder(table.databaseId()).generatedValue(table, column), place -> place)
+            .getFirst();
+    Expression bare =
+        own instanceof Expression.Cast cast
+                && !cast.explicit()
+                && cast.operand().type().sameKind(cast.type())
+            ? cast.operand()
+            : own;
+    return ExpressionTree.transform(
+        bare,
+        node ->
+            node instanceof Expression.Column read
+                ? columns.apply(table.publicColumns().get(read.index()).name())
+                : node);
   }
 
   /// @param leaves gets the leaves, in the order of their numbers
-  public static Routing routing(TableDescriptor table, Function<String, Expression> columns, List<TableDescriptor> leaves, QueryPlanner queries) {
+  public static Routing routing(
+      TableDescriptor table,
+      Function<String, Expression> columns,
+      List<TableDescriptor> leaves,
+      QueryPlanner queries) {
     if (!table.isPartitioned()) {
       leaves.add(table);
       return new Routing.Target(leaves.size() - 1);
     }
     TableLayout layout = queries.layout(table);
-    return new Routing.Level(layout.schemaName(), table.name(), PartitionScheme.of(table), of(table, columns, queries),
-        Each.map(table.partitioning().keyColumnIds(), id -> layout.columns().get(layout.ordinal(id)).name()),
-        Each.map(PartitionTree.children(queries.catalog(), table), child -> routing(child, columns, leaves, queries)));
+    return new Routing.Level(
+        layout.schemaName(),
+        table.name(),
+        PartitionScheme.of(table),
+        of(table, columns, queries),
+        Each.map(
+            table.partitioning().keyColumnIds(),
+            id -> layout.columns().get(layout.ordinal(id)).name()),
+        Each.map(
+            PartitionTree.children(queries.catalog(), table),
+            child -> routing(child, columns, leaves, queries)));
   }
 
   /// The columns of a row that has these, by name.
   public static Function<String, Expression> columnsOf(List<ColumnDescriptor> row) {
     Map<String, Expression> byName = new HashMap<>();
-    for (int i = 0; i < row.size(); i++) { byName.put(row.get(i).name(), new Expression.Column(i, row.get(i).type())); }
+    for (int i = 0; i < row.size(); i++) {
+      byName.put(row.get(i).name(), new Expression.Column(i, row.get(i).type()));
+    }
     return name -> requireNonNull(byName.get(name), name);
   }
 
   /// What a leaf stores in one of its columns.
   ///
   /// @param columns of a partitioned table above it, by name
-  public static Expression stored(TableDescriptor leaf, ColumnDescriptor column, Function<String, Expression> columns, QueryPlanner queries) {
+  public static Expression stored(
+      TableDescriptor leaf,
+      ColumnDescriptor column,
+      Function<String, Expression> columns,
+      QueryPlanner queries) {
     if (leaf.hasImplicitKey() && leaf.primary().columnIds().contains(column.id())) {
       return columns.apply(Partitioning.ROW_ID);
     }
-    return column.state().isWritten() && (!column.hidden() || column.isGenerated()) ? value(leaf, column, columns, queries) : new Expression.Constant(null, column.type());
+    return column.state().isWritten() && (!column.hidden() || column.isGenerated())
+        ? value(leaf, column, columns, queries)
+        : new Expression.Constant(null, column.type());
   }
 
   /// What a column of a partitioned table shows of a leaf.
   ///
   /// @param columns of the leaf, by name
-  public static Expression shown(ColumnDescriptor column, TableDescriptor leaf, Function<String, Expression> columns) {
-    if (!column.hidden() && column.state().isPublic()) { return columns.apply(column.name()); } if (column.name().equals(Partitioning.TABLE_OID)) {
+  public static Expression shown(
+      ColumnDescriptor column, TableDescriptor leaf, Function<String, Expression> columns) {
+    if (!column.hidden() && column.state().isPublic()) {
+      return columns.apply(column.name());
+    }
+    if (column.name().equals(Partitioning.TABLE_OID)) {
       return new Expression.Constant(leaf.id(), column.type());
     }
     if (column.name().equals(Partitioning.ROW_ID) && leaf.hasImplicitKey()) {

@@ -1,22 +1,22 @@
 package io.massifdb.planner.partition;
 
-import org.jspecify.annotations.Nullable;
-import io.massifdb.expression.collect.Each;
-import java.util.List;
-import io.massifdb.planner.plan.Distribution;
-import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.expression.Expression;
-import io.massifdb.planner.plan.SpanTemplate;
-import io.massifdb.planner.plan.OutputColumn;
-import java.util.function.UnaryOperator;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.plan.ColumnSpan;
+import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
-import java.util.IdentityHashMap;
-import java.util.function.IntSupplier;
-import java.util.function.Function;
+import io.massifdb.planner.plan.SpanTemplate;
 import io.massifdb.planner.translate.Piece;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Joins that read a partitioned table once for each row of the other side, by that row's values.
 /// Then a run finds both the partitions and the entries of their indexes. For one statement.
@@ -27,7 +27,8 @@ public final class PartitionLookups {
   ///
   /// @param conflicts what it costs beyond its rows to read them all
   /// @param narrowed plans it with further conditions, which count the columns of its output
-  public record Read(IntSupplier correlations, double conflicts, Function<List<Expression>, Piece> narrowed) {}
+  public record Read(
+      IntSupplier correlations, double conflicts, Function<List<Expression>, Piece> narrowed) {}
 
   public void add(PhysicalPlan append, Read read) {
     reads.put(append, read);
@@ -37,7 +38,13 @@ public final class PartitionLookups {
   ///
   /// @param equalities between the two sides
   /// @param condition over the columns of the left plan and then those of the right one
-  public @Nullable PhysicalPlan join(List<OutputColumn> columns, JoinKind kind, Piece left, Piece right, List<Expression> equalities, @Nullable Expression condition) {
+  public @Nullable PhysicalPlan join(
+      List<OutputColumn> columns,
+      JoinKind kind,
+      Piece left,
+      Piece right,
+      List<Expression> equalities,
+      @Nullable Expression condition) {
     Read read = reads.get(right.plan());
     if (read == null || equalities.isEmpty() || kind == JoinKind.RIGHT || kind == JoinKind.FULL) {
       return null;
@@ -47,22 +54,37 @@ public final class PartitionLookups {
       return null;
     }
     int id = read.correlations().getAsInt();
-    UnaryOperator<Expression> bound = node -> !(node instanceof Expression.Column column) ? node
-        : right.has(column.index()) ? right.map(column) : new Expression.Correlation(id, left.position(column.index()), column.type());
-    Piece probe = read.narrowed().apply(Each.map(equalities, it -> ExpressionTree.transform(it, bound)));
+    UnaryOperator<Expression> bound =
+        node ->
+            !(node instanceof Expression.Column column)
+                ? node
+                : right.has(column.index())
+                    ? right.map(column)
+                    : new Expression.Correlation(id, left.position(column.index()), column.type());
+    Piece probe =
+        read.narrowed().apply(Each.map(equalities, it -> ExpressionTree.transform(it, bound)));
     PhysicalPlan.Append append = (PhysicalPlan.Append) probe.plan();
     int visited = append.single() ? 1 : append.inputs().size();
-    boolean pays = Each.all(append.inputs(), PartitionLookups::seeks) && left.rows() * (visited + probe.rows()) * JoinCosts.SEEK < whole;
+    boolean pays =
+        Each.all(append.inputs(), PartitionLookups::seeks)
+            && left.rows() * (visited + probe.rows()) * JoinCosts.SEEK < whole;
     return pays ? new PhysicalPlan.Apply(columns, left.plan(), append, kind, id, condition) : null;
   }
 
   /// Whether the values of the other side lead to the entries.
   private static boolean seeks(PhysicalPlan read) {
-    SpanTemplate spans = switch (Distribution.stages(read).getLast()) {
-      case PhysicalPlan.PointGet get -> get.spans();
-      case PhysicalPlan.IndexScan scan -> scan.spans();
-      default -> SpanTemplate.ALL;
-    };
-    return spans.branches().stream().flatMap(List::stream).anyMatch(span -> span instanceof ColumnSpan.Points points && Each.any(points.values(), value -> ExpressionTree.any(value, Expression.Correlation.class::isInstance)));
+    SpanTemplate spans =
+        switch (Distribution.stages(read).getLast()) {
+          case PhysicalPlan.PointGet get -> get.spans();
+          case PhysicalPlan.IndexScan scan -> scan.spans();
+          default -> SpanTemplate.ALL;
+        };
+    return spans.branches().stream()
+        .flatMap(List::stream)
+        .anyMatch(span ->
+            span instanceof ColumnSpan.Points points
+                && Each.any(
+                    points.values(),
+                    value -> ExpressionTree.any(value, Expression.Correlation.class::isInstance)));
   }
 }

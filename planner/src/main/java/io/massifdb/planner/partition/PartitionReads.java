@@ -1,37 +1,37 @@
 package io.massifdb.planner.partition;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.planner.QueryPlanner;
-import java.util.SortedSet;
-import io.massifdb.planner.access.FirstRows;
-import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.planner.plan.Locking;
-import io.massifdb.planner.plan.Pruning;
-import java.util.function.UnaryOperator;
-import java.util.BitSet;
-import java.util.TreeMap;
-import io.massifdb.catalog.partition.PartitionTree;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.IntStream;
-import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.planner.access.KeyFacts;
-import java.util.Arrays;
-import java.util.function.IntUnaryOperator;
-import io.massifdb.kvapi.admission.Work;
-import java.util.ArrayList;
-import java.util.TreeSet;
-import io.massifdb.planner.plan.PartitionChoice;
-import io.massifdb.planner.translate.RelTranslator;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionScheme;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.access.KeyFacts;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.planner.plan.PartitionChoice;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.Pruning;
+import io.massifdb.planner.translate.Piece;
+import io.massifdb.planner.translate.RelTranslator;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import io.massifdb.catalog.descriptor.Partitioning;
-import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
-import io.massifdb.planner.translate.Piece;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The read of a partitioned table: a read of each leaf that its conditions leave, by the way that
 /// is best for that leaf.
@@ -42,7 +42,12 @@ public final class PartitionReads {
 
   /// Plans the read of a table that stores rows; columns count its public ones.
   public interface LeafReader {
-    Piece read(TableDescriptor leaf, SortedSet<Integer> needed, List<Expression> conditions, Locking locking, @Nullable FirstRows first);
+    Piece read(
+        TableDescriptor leaf,
+        SortedSet<Integer> needed,
+        List<Expression> conditions,
+        Locking locking,
+        @Nullable FirstRows first);
   }
 
   /// The leaves that constants leave, and how parameters choose among them.
@@ -55,7 +60,11 @@ public final class PartitionReads {
   }
 
   /// @param first null = all rows, in any order
-  public Piece read(SortedSet<Integer> needed, List<Expression> conditions, Locking locking, @Nullable FirstRows first) {
+  public Piece read(
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      Locking locking,
+      @Nullable FirstRows first) {
     List<TableDescriptor> leaves = new ArrayList<>();
     Survivors survivors = new Survivors(leaves, choice(table, conditions, leaves));
     if (first == null) {
@@ -70,7 +79,8 @@ public final class PartitionReads {
     }
     if (!locking.locks()) {
       boolean repeatable = !Each.any(first.values(), ExpressionTree::isVolatile);
-      return first.of(append(survivors, wide, conditions, locking, repeatable ? first.fromStart() : null));
+      return first.of(
+          append(survivors, wide, conditions, locking, repeatable ? first.fromStart() : null));
     }
     // The first rows of each partition would be more than those to lock.
     wide.addAll(PartitionTree.identity(table, leaves));
@@ -80,17 +90,24 @@ public final class PartitionReads {
     return first.limited(new Piece(locked, all.positions(), all.rows()));
   }
 
-  private PartitionChoice choice(TableDescriptor node, List<Expression> conditions, List<TableDescriptor> leaves) {
+  private PartitionChoice choice(
+      TableDescriptor node, List<Expression> conditions, List<TableDescriptor> leaves) {
     if (!node.isPartitioned()) {
       leaves.add(node);
       return new PartitionChoice.Input(leaves.size() - 1);
     }
     PartitionScheme scheme = PartitionScheme.of(node);
-    Pruning pruning = KeyFacts.of(conditions, PartitionKeys.of(node, PartitionKeys.columnsOf(table.publicColumns()), queries));
+    Pruning pruning =
+        KeyFacts.of(
+            conditions,
+            PartitionKeys.of(node, PartitionKeys.columnsOf(table.publicColumns()), queries));
     Map<Integer, PartitionChoice> partitions = new TreeMap<>();
-    BitSet left = pruning.partitions(scheme, it -> it instanceof Expression.Constant constant ? constant : null);
+    BitSet left =
+        pruning.partitions(
+            scheme, it -> it instanceof Expression.Constant constant ? constant : null);
     for (int number : left.stream().toArray()) {
-      TableDescriptor child = queries.catalog().table(scheme.partitions().get(number).tableId()).orElseThrow();
+      TableDescriptor child =
+          queries.catalog().table(scheme.partitions().get(number).tableId()).orElseThrow();
       partitions.put(number, choice(child, conditions, leaves));
     }
     return new PartitionChoice.Among(scheme, pruning, partitions);
@@ -98,17 +115,25 @@ public final class PartitionReads {
 
   /// Whether at most one leaf is read, whatever the parameters are.
   private static boolean leavesOne(PartitionChoice choice) {
-    return !(choice instanceof PartitionChoice.Among among) || (among.pruning().leavesOne(among.scheme()) && Each.all(among.partitions().values(), PartitionReads::leavesOne));
+    return !(choice instanceof PartitionChoice.Among among)
+        || (among.pruning().leavesOne(among.scheme())
+            && Each.all(among.partitions().values(), PartitionReads::leavesOne));
   }
 
-  private Piece append(Survivors survivors, SortedSet<Integer> needed, List<Expression> conditions, Locking locking, @Nullable FirstRows first) {
+  private Piece append(
+      Survivors survivors,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      Locking locking,
+      @Nullable FirstRows first) {
     List<ColumnDescriptor> all = table.publicColumns();
     List<OutputColumn> columns = new ArrayList<>();
     int[] positions = new int[all.size()];
     Arrays.fill(positions, Piece.ABSENT);
     for (int column : needed) {
       positions[column] = columns.size();
-      columns.add(new OutputColumn(all.get(column).name().replace("........", ""), all.get(column).type()));
+      columns.add(
+          new OutputColumn(all.get(column).name().replace("........", ""), all.get(column).type()));
     }
     List<PhysicalPlan> inputs = new ArrayList<>();
     double rows = 0;
@@ -118,30 +143,62 @@ public final class PartitionReads {
       List<Expression> row = Each.map(all, column -> PartitionKeys.shown(column, leaf, own));
       UnaryOperator<Expression> below = it -> ExpressionTree.substitute(it, row);
       List<Expression> values = Each.map(needed, row::get);
-      Piece piece = reader.read(leaf, RelTranslator.withColumns(new TreeSet<>(), values), Each.map(conditions, below), locking, first == null ? null : first.map(below));
+      Piece piece =
+          reader.read(
+              leaf,
+              RelTranslator.withColumns(new TreeSet<>(), values),
+              Each.map(conditions, below),
+              locking,
+              first == null ? null : first.map(below));
       inputs.add(exactly(columns, piece, values));
       rows += piece.rows();
     }
-    PhysicalPlan.Append append = new PhysicalPlan.Append(columns, table.name(), inputs, survivors.choice, leavesOne(survivors.choice));
-    return new Piece(append, positions, Math.max(1, append.single() ? rows / Math.max(1, inputs.size()) : rows));
+    PhysicalPlan.Append append =
+        new PhysicalPlan.Append(
+            columns, table.name(), inputs, survivors.choice, leavesOne(survivors.choice));
+    return new Piece(
+        append, positions, Math.max(1, append.single() ? rows / Math.max(1, inputs.size()) : rows));
   }
 
-  private static PhysicalPlan exactly(List<OutputColumn> columns, Piece piece, List<Expression> values) {
+  private static PhysicalPlan exactly(
+      List<OutputColumn> columns, Piece piece, List<Expression> values) {
     List<Expression> projections = piece.map(values);
-    boolean same = piece.width() == columns.size() && IntStream.range(0, columns.size()).allMatch(i -> projections.get(i) instanceof Expression.Column column && column.index() == i);
+    boolean same =
+        piece.width() == columns.size()
+            && IntStream.range(0, columns.size())
+                .allMatch(i ->
+                    projections.get(i) instanceof Expression.Column column && column.index() == i);
     return same ? piece.plan() : new PhysicalPlan.Compute(columns, piece.plan(), null, projections);
   }
 
   /// Locks each row in its leaf.
   ///
   /// @param places in the input, of the columns of the [PartitionTree#identity]
-  public static PhysicalPlan locked(PhysicalPlan input, TableDescriptor table, List<TableDescriptor> leaves, IntUnaryOperator places, Locking locking, QueryPlanner queries) {
-    Function<String, Expression> columns = PartitionKeys.columnsOf(table.publicColumns()).andThen(it -> ExpressionTree.mapColumns(it, places));
+  public static PhysicalPlan locked(
+      PhysicalPlan input,
+      TableDescriptor table,
+      List<TableDescriptor> leaves,
+      IntUnaryOperator places,
+      Locking locking,
+      QueryPlanner queries) {
+    Function<String, Expression> columns =
+        PartitionKeys.columnsOf(table.publicColumns())
+            .andThen(it -> ExpressionTree.mapColumns(it, places));
     Map<Long, PhysicalPlan.LockRows> locks = new TreeMap<>();
     for (TableDescriptor leaf : leaves) {
-      List<Expression> keys = Each.map(leaf.primary().columnIds(), id -> columns.apply(PartitionKeys.nameAbove(leaf.column(id))));
-      locks.put(leaf.id(), new PhysicalPlan.LockRows(input, leaf.name(), queries.layout(leaf).primary(), keys, locking));
+      List<Expression> keys =
+          Each.map(
+              leaf.primary().columnIds(),
+              id -> columns.apply(PartitionKeys.nameAbove(leaf.column(id))));
+      locks.put(
+          leaf.id(),
+          new PhysicalPlan.LockRows(
+              input, leaf.name(), queries.layout(leaf).primary(), keys, locking));
     }
-    return new PhysicalPlan.LockPartitionRows(input, table.name(), ((Expression.Column) columns.apply(Partitioning.TABLE_OID)).index(), locks);
+    return new PhysicalPlan.LockPartitionRows(
+        input,
+        table.name(),
+        ((Expression.Column) columns.apply(Partitioning.TABLE_OID)).index(),
+        locks);
   }
 }

@@ -1,4 +1,5 @@
-/// Plans over partitioned tables: scans of the partitions that conditions leave ([PartitionReads]), and the way of rows to them ([PartitionKeys]).
+/// Plans over partitioned tables: scans of the partitions that conditions leave ([PartitionReads]),
+/// and the way of rows to them ([PartitionKeys]).
 @NullMarked
 package io.massifdb.planner.partition;
 

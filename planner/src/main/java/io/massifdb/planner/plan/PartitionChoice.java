@@ -1,9 +1,9 @@
 package io.massifdb.planner.plan;
 
-import java.util.Objects;
 import io.massifdb.catalog.partition.PartitionScheme;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Which inputs of a [PhysicalPlan.Append] are read.
 public sealed interface PartitionChoice {
@@ -21,10 +21,14 @@ public sealed interface PartitionChoice {
   /// A partitioned table.
   ///
   /// @param partitions by their numbers in the scheme; without those that constants have ruled out
-  record Among(PartitionScheme scheme, Pruning pruning, Map<Integer, PartitionChoice> partitions) implements PartitionChoice {
+  record Among(PartitionScheme scheme, Pruning pruning, Map<Integer, PartitionChoice> partitions)
+      implements PartitionChoice {
     @Override
     public void addTo(List<Integer> inputs, Pruning.Values values) {
-      pruning.partitions(scheme, values).stream().mapToObj(partitions::get).filter(Objects::nonNull).forEach(it -> it.addTo(inputs, values));
+      pruning.partitions(scheme, values).stream()
+          .mapToObj(partitions::get)
+          .filter(Objects::nonNull)
+          .forEach(it -> it.addTo(inputs, values));
     }
   }
 }

@@ -1,18 +1,18 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.kvapi.Key;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import java.util.List;
+import com.google.common.base.Suppliers;
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionScheme;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import io.massifdb.catalog.CatalogSnapshot;
-import com.google.common.base.Suppliers;
 
 /// A unique key of a table of a tree of partitions. Its entries lie in the indexes of the leaves.
 public final class PartitionedKey {
@@ -30,12 +30,22 @@ public final class PartitionedKey {
     this.table = table;
     this.layout = Suppliers.memoize(() -> TableLayout.of(table, "").index(index.id()));
     this.places = Each.map(table.partitioning().keyColumnIds(), index.columnIds()::indexOf);
-    this.partitions = Each.map(PartitionTree.children(catalog, table), child -> new PartitionedKey(catalog, child, PartitionTree.part(child, index.oid()).orElseThrow()));
+    this.partitions =
+        Each.map(
+            PartitionTree.children(catalog, table),
+            child ->
+                new PartitionedKey(
+                    catalog, child, PartitionTree.part(child, index.oid()).orElseThrow()));
   }
 
   /// Where the entry would lie. If no partition takes it, in an index that has no entries.
   public Key keyOf(List<? extends @Nullable Object> values) {
-    int partition = table.isPartitioned() ? PartitionScheme.of(table).route(places.stream().map(values::get).toArray()) : PartitionScheme.NONE;
-    return partition == PartitionScheme.NONE ? layout.get().keyOf(values) : partitions.get(partition).keyOf(values);
+    int partition =
+        table.isPartitioned()
+            ? PartitionScheme.of(table).route(places.stream().map(values::get).toArray())
+            : PartitionScheme.NONE;
+    return partition == PartitionScheme.NONE
+        ? layout.get().keyOf(values)
+        : partitions.get(partition).keyOf(values);
   }
 }

@@ -1,9 +1,8 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.descriptor.Partitioning;
-import java.util.Map;
-import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
@@ -13,6 +12,7 @@ import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A statement ready to run: a tree of immutable nodes, each of which the executor turns into one
@@ -150,21 +150,34 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// The rows of a partitioned table: those of the inputs, one for each leaf, that the values of a run leave.
+  /// The rows of a partitioned table: those of the inputs, one for each leaf, that the values of a
+  /// run leave.
   ///
   /// @param single whether a run reads one input at most
-  record Append(List<OutputColumn> columns, String tableName, List<PhysicalPlan> inputs, PartitionChoice choice, boolean single) implements PhysicalPlan {
+  record Append(
+      List<OutputColumn> columns,
+      String tableName,
+      List<PhysicalPlan> inputs,
+      PartitionChoice choice,
+      boolean single)
+      implements PhysicalPlan {
     @Override
-    public List<PhysicalPlan> children() { return inputs; }
+    public List<PhysicalPlan> children() {
+      return inputs;
+    }
   }
 
   /// As [LockRows], for the rows of a partitioned table.
   ///
   /// @param tableOid the input's column that tells the leaf of a row
   /// @param partitions by the id of the leaf; each has this node's input
-  record LockPartitionRows(PhysicalPlan input, String tableName, int tableOid, Map<Long, LockRows> partitions) implements Unary {
+  record LockPartitionRows(
+      PhysicalPlan input, String tableName, int tableOid, Map<Long, LockRows> partitions)
+      implements Unary {
     @Override
-    public List<OutputColumn> columns() { return input.columns(); }
+    public List<OutputColumn> columns() {
+      return input.columns();
+    }
   }
 
   /// A table of the catalogue, computed at the gateway.
@@ -626,27 +639,46 @@ public sealed interface PhysicalPlan {
   ///
   /// @param statement as it would be if the table stored rows
   /// @param moves whether an updated row may belong to another leaf
-/// @param firesRowTriggers whether one of the targets has triggers
+  /// @param firesRowTriggers whether one of the targets has triggers
   /// @param targets by the numbers of the routing
   /// @param leaves those numbers, by the id of the leaf
-  record PartitionedWrite(Mutation statement, Routing routing, boolean moves, boolean firesRowTriggers, List<PartitionTarget> targets, Map<Long, Integer> leaves) implements Unary, Mutation {
+  record PartitionedWrite(
+      Mutation statement,
+      Routing routing,
+      boolean moves,
+      boolean firesRowTriggers,
+      List<PartitionTarget> targets,
+      Map<Long, Integer> leaves)
+      implements Unary, Mutation {
     @Override
-    public List<OutputColumn> columns() { return statement.columns(); }
+    public List<OutputColumn> columns() {
+      return statement.columns();
+    }
 
     @Override
-    public PhysicalPlan input() { return statement.input(); }
-
-@Override
-public WriteDuties duties() { return statement.duties(); }
-
-    @Override
-    public TableLayout table() { return statement.table(); }
+    public PhysicalPlan input() {
+      return statement.input();
+    }
 
     @Override
-    public @Nullable List<Expression> returning() { return statement.returning(); }
+    public WriteDuties duties() {
+      return statement.duties();
+    }
+
+    @Override
+    public TableLayout table() {
+      return statement.table();
+    }
+
+    @Override
+    public @Nullable List<Expression> returning() {
+      return statement.returning();
+    }
 
     /// The place in the table row of the column that tells its leaf.
-    public int tableOid() { return Each.map(table().columns(), TableColumn::name).indexOf(Partitioning.TABLE_OID); }
+    public int tableOid() {
+      return Each.map(table().columns(), TableColumn::name).indexOf(Partitioning.TABLE_OID);
+    }
   }
 
   /// Steps whose rows are kept, then the body, which reads them ([StoredScan]). All of them see the
@@ -756,8 +788,8 @@ public WriteDuties duties() { return statement.duties(); }
   sealed interface Mutation extends PhysicalPlan {
     TableLayout table();
 
-/// Null when it gives only a count.
-@Nullable List<Expression> returning();
+    /// Null when it gives only a count.
+    @Nullable List<Expression> returning();
 
     PhysicalPlan input();
 

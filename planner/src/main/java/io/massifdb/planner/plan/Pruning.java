@@ -1,20 +1,20 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.partition.PartitionScheme;
-import java.util.Collections;
+import io.massifdb.catalog.partition.PartitionScheme.Place;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
-import java.util.stream.Stream;
-import io.massifdb.expression.collect.Each;
-import java.util.Objects;
-import io.massifdb.expression.value.ArrayValue;
-import java.util.List;
 import java.util.BitSet;
-import io.massifdb.catalog.descriptor.Partitioning;
-import org.jspecify.annotations.Nullable;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
-import io.massifdb.catalog.partition.PartitionScheme.Place;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// What conditions say of the key of one partitioned table, and so of the partitions to read.
 ///
@@ -52,7 +52,14 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
 
   /// Whether each column of the key has one value.
   public boolean leavesOne(PartitionScheme scheme) {
-    return IntStream.range(0, scheme.types().size()).allMatch(key -> Each.any(facts, it -> it.key == key && it.span instanceof ColumnSpan.Points points && points.count() == 1));
+    return IntStream.range(0, scheme.types().size())
+        .allMatch(key ->
+            Each.any(
+                facts,
+                it ->
+                    it.key == key
+                        && it.span instanceof ColumnSpan.Points points
+                        && points.count() == 1));
   }
 
   private static BitSet ofFacts(PartitionScheme scheme, Values values, List<Fact> facts) {
@@ -61,7 +68,8 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
     int key = 0;
     for (; key < scheme.types().size(); key++) {
       List<@Nullable Object> points = points(key, values, facts);
-      if (points == null || (key > 0 && (long) points.size() * prefixes.size() > COMBINATIONS_MAX)) {
+      if (points == null
+          || (key > 0 && (long) points.size() * prefixes.size() > COMBINATIONS_MAX)) {
         break;
       }
       prefixes = extended(prefixes, points);
@@ -83,7 +91,8 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
     }
   }
 
-  private static List<List<@Nullable Object>> extended(List<List<@Nullable Object>> prefixes, List<@Nullable Object> points) {
+  private static List<List<@Nullable Object>> extended(
+      List<List<@Nullable Object>> prefixes, List<@Nullable Object> points) {
     List<List<@Nullable Object>> all = new ArrayList<>();
     for (List<@Nullable Object> prefix : prefixes) {
       for (Object point : points) {
@@ -107,11 +116,12 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
   }
 
   private static @Nullable List<@Nullable Object> points(ColumnSpan span, Values values) {
-    List<Expression> listed = switch (span) {
-      case ColumnSpan.Points points -> points.values();
-      case ColumnSpan.Elements elements -> List.of(elements.array());
-      case ColumnSpan.Null _, ColumnSpan.Range _, ColumnSpan.Each _ -> null;
-    };
+    List<Expression> listed =
+        switch (span) {
+          case ColumnSpan.Points points -> points.values();
+          case ColumnSpan.Elements elements -> List.of(elements.array());
+          case ColumnSpan.Null _, ColumnSpan.Range _, ColumnSpan.Each _ -> null;
+        };
     if (listed == null) {
       return span instanceof ColumnSpan.Null ? Collections.singletonList(null) : null;
     }
@@ -132,8 +142,15 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
   }
 
   /// The partitions of the keys with these first values, and with a next one within its bounds.
-  private static BitSet beginningWith(List<@Nullable Object> prefix, PartitionScheme scheme, Values values, List<Fact> facts) {
-    List<ColumnSpan.Range> ranges = facts.stream().flatMap(it -> it.key == prefix.size() && it.span instanceof ColumnSpan.Range range ? Stream.of(range) : Stream.empty()).toList();
+  private static BitSet beginningWith(
+      List<@Nullable Object> prefix, PartitionScheme scheme, Values values, List<Fact> facts) {
+    List<ColumnSpan.Range> ranges =
+        facts.stream()
+            .flatMap(it ->
+                it.key == prefix.size() && it.span instanceof ColumnSpan.Range range
+                    ? Stream.of(range)
+                    : Stream.empty())
+            .toList();
     BitSet found = new BitSet();
     if (scheme.strategy() == Partitioning.Strategy.HASH || (prefix.isEmpty() && ranges.isEmpty())) {
       found.set(0, scheme.partitions().size());
@@ -149,7 +166,8 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
     return found;
   }
 
-  private static BitSet within(List<Object> prefix, List<ColumnSpan.Range> ranges, PartitionScheme scheme, Values values) {
+  private static BitSet within(
+      List<Object> prefix, List<ColumnSpan.Range> ranges, PartitionScheme scheme, Values values) {
     Place from = new Place(prefix, false);
     Place to = new Place(prefix, true);
     for (ColumnSpan.Range range : ranges) {
@@ -161,9 +179,12 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
     return scheme.between(from, to);
   }
 
-  private static @Nullable Place place(List<Object> prefix, @Nullable Expression bound, boolean after, Values values) {
+  private static @Nullable Place place(
+      List<Object> prefix, @Nullable Expression bound, boolean after, Values values) {
     Expression.Constant constant = bound == null ? null : values.of(bound);
     Object value = constant == null ? null : constant.value();
-    return value == null ? null : new Place(Stream.concat(prefix.stream(), Stream.of(value)).toList(), after);
+    return value == null
+        ? null
+        : new Place(Stream.concat(prefix.stream(), Stream.of(value)).toList(), after);
   }
 }

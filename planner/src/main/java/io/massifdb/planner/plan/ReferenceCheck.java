@@ -1,10 +1,10 @@
 package io.massifdb.planner.plan;
 
-import org.jspecify.annotations.Nullable;
-import io.massifdb.kvapi.Key;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.kvapi.Key;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A foreign key as a change of the referencing table sees it: the new row's key must be there.
 ///
@@ -22,7 +22,8 @@ public record ReferenceCheck(
     boolean deferrable,
     IndexLayout parent,
     String parentName,
-    List<String> parentColumns, @Nullable PartitionedKey partitions) {
+    List<String> parentColumns,
+    @Nullable PartitionedKey partitions) {
   public ReferenceCheck {
     columns = List.copyOf(columns);
     values = List.copyOf(values);
@@ -30,5 +31,7 @@ public record ReferenceCheck(
   }
 
   /// The key of the entry that these values refer to.
-  public Key keyOf(List<? extends @Nullable Object> key) { return partitions == null ? parent.keyOf(key) : partitions.keyOf(key); }
+  public Key keyOf(List<? extends @Nullable Object> key) {
+    return partitions == null ? parent.keyOf(key) : partitions.keyOf(key);
+  }
 }

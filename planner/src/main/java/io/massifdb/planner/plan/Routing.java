@@ -1,7 +1,7 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.catalog.partition.PartitionScheme;
+import io.massifdb.expression.Expression;
 import java.util.List;
 
 /// The way from a partitioned table down to the leaves, which are numbered from 0.
@@ -13,5 +13,12 @@ public sealed interface Routing {
   ///
   /// @param keys over the row of the table at the top
   /// @param partitions in the order of the scheme's
-  record Level(String schemaName, String tableName, PartitionScheme scheme, List<Expression> keys, List<String> keyNames, List<Routing> partitions) implements Routing {}
+  record Level(
+      String schemaName,
+      String tableName,
+      PartitionScheme scheme,
+      List<Expression> keys,
+      List<String> keyNames,
+      List<Routing> partitions)
+      implements Routing {}
 }

@@ -1,11 +1,11 @@
 package io.massifdb.planner.plan;
 
-import java.util.function.UnaryOperator;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// A condition over a new table row, which must not be false.
@@ -22,17 +22,16 @@ public record RowCheck(String name, Expression condition, CheckKind kind, @Nulla
   }
 
   /// The same check over renumbered columns.
- public RowCheck mapColumns(IntUnaryOperator places) { return map(it -> ExpressionTree.mapColumns(it, places)); }
+  public RowCheck mapColumns(IntUnaryOperator places) {
+    return map(it -> ExpressionTree.mapColumns(it, places));
+  }
 
- /// With what the function makes of the expressions over the table row.
- public RowCheck map(UnaryOperator<Expression> change) {
+  /// With what the function makes of the expressions over the table row.
+  public RowCheck map(UnaryOperator<Expression> change) {
     return new RowCheck(
         name,
         change.apply(condition),
         kind,
-        query == null
-            ? null
-            : new Query(
-                Each.map(query.row(), change), query.plan()));
+        query == null ? null : new Query(Each.map(query.row(), change), query.plan()));
   }
 }

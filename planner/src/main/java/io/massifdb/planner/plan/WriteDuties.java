@@ -1,11 +1,11 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.collect.Each;
-import java.util.function.Predicate;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// What a change of rows has to do besides writing them and keeping foreign keys.
@@ -40,7 +40,10 @@ public record WriteDuties(
   }
 
   /// With some of the triggers.
-  public WriteDuties only(Predicate<Trigger> kept) { return new WriteDuties(Each.filter(triggers, it -> kept.test(it.trigger())), rowType, ofView, keys); }
+  public WriteDuties only(Predicate<Trigger> kept) {
+    return new WriteDuties(
+        Each.filter(triggers, it -> kept.test(it.trigger())), rowType, ofView, keys);
+  }
 
   /// Whether a trigger may set columns that the statement does not.
   public boolean mayChangeRows() {

@@ -1,14 +1,13 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.collect.Each;
-import io.massifdb.planner.partition.PartitionReads;
-import io.massifdb.catalog.partition.PartitionTree;
-import java.util.TreeSet;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.partition.PartitionReads;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
@@ -16,6 +15,7 @@ import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
@@ -32,8 +32,14 @@ final class LateLocks {
   private record Lock(TableLayout table, List<Expression> key, Locking locking) {}
 
   /// @param shown for a column of the table that of the top node
-  private record PartitionsLock(TableDescriptor table, List<TableDescriptor> leaves, IntUnaryOperator shown, Locking locking) {
-    List<Integer> key() { return Each.map(PartitionTree.identity(table, leaves), shown::applyAsInt); }
+  private record PartitionsLock(
+      TableDescriptor table,
+      List<TableDescriptor> leaves,
+      IntUnaryOperator shown,
+      Locking locking) {
+    List<Integer> key() {
+      return Each.map(PartitionTree.identity(table, leaves), shown::applyAsInt);
+    }
   }
 
   private final List<PartitionsLock> inPartitions = new ArrayList<>();
@@ -66,8 +72,9 @@ final class LateLocks {
 
   SortedSet<Integer> withKeys(SortedSet<Integer> needed) {
     SortedSet<Integer> all = new TreeSet<>(needed);
-inPartitions.forEach(lock -> all.addAll(lock.key()));
-return RelTranslator.withColumns(all, locks.stream().flatMap(lock -> lock.key().stream()).toList());
+    inPartitions.forEach(lock -> all.addAll(lock.key()));
+    return RelTranslator.withColumns(
+        all, locks.stream().flatMap(lock -> lock.key().stream()).toList());
   }
 
   Piece above(Piece rows) {
@@ -81,8 +88,17 @@ return RelTranslator.withColumns(all, locks.stream().flatMap(lock -> lock.key().
               rows.map(lock.key()),
               lock.locking());
     }
-    for (PartitionsLock lock : inPartitions) { plan = PartitionReads.locked(plan, lock.table(), lock.leaves(), column -> rows.position(lock.shown().applyAsInt(column)), lock.locking(), leaves.queries()); }
-return new Piece(plan, rows.positions(), rows.rows());
+    for (PartitionsLock lock : inPartitions) {
+      plan =
+          PartitionReads.locked(
+              plan,
+              lock.table(),
+              lock.leaves(),
+              column -> rows.position(lock.shown().applyAsInt(column)),
+              lock.locking(),
+              leaves.queries());
+    }
+    return new Piece(plan, rows.positions(), rows.rows());
   }
 
   /// @param shown for a column of the node that of the top node, or [Piece#ABSENT]
@@ -126,12 +142,19 @@ return new Piece(plan, rows.positions(), rows.rows());
   private RelNode deferred(LockingScan scan, IntUnaryOperator shown) {
     TableDescriptor table = scan.getTable().unwrapOrThrow(TableDescriptor.class);
     if (table.isPartitioned()) {
- PartitionsLock lock = new PartitionsLock(table, PartitionTree.leaves(leaves.queries().catalog(), table), shown, Locking.of(scan.lock()));
- if (lock.key().contains(Piece.ABSENT)) { return scan; }
- inPartitions.add(lock);
- return scan.deferred();
-}
-List<Expression> key = new ArrayList<>();
+      PartitionsLock lock =
+          new PartitionsLock(
+              table,
+              PartitionTree.leaves(leaves.queries().catalog(), table),
+              shown,
+              Locking.of(scan.lock()));
+      if (lock.key().contains(Piece.ABSENT)) {
+        return scan;
+      }
+      inPartitions.add(lock);
+      return scan.deferred();
+    }
+    List<Expression> key = new ArrayList<>();
     for (int id : table.primary().columnIds()) {
       int column = shown.applyAsInt(table.publicColumns().indexOf(table.column(id)));
       if (column == Piece.ABSENT) {

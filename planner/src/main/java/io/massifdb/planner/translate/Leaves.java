@@ -1,9 +1,5 @@
 package io.massifdb.planner.translate;
 
-import java.util.stream.Stream;
-import io.massifdb.planner.partition.PartitionReads;
-import io.massifdb.planner.QueryPlanner;
-import io.massifdb.planner.partition.PartitionLookups;
 import com.google.common.collect.MapMaker;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -15,6 +11,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.FirstRows;
@@ -22,6 +19,8 @@ import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.partition.PartitionLookups;
+import io.massifdb.planner.partition.PartitionReads;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
@@ -45,6 +44,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
@@ -65,8 +65,8 @@ public final class Leaves {
   private final CatalogSnapshot catalog;
   private final CardinalityEstimator estimator;
   private final AccessPaths accessPaths;
-private final QueryPlanner queries;
-private final PartitionLookups partitionLookups = new PartitionLookups();
+  private final QueryPlanner queries;
+  private final PartitionLookups partitionLookups = new PartitionLookups();
 
   private final Function<TableDescriptor, Map<Integer, Expression>> indexExpressions;
 
@@ -74,7 +74,9 @@ private final PartitionLookups partitionLookups = new PartitionLookups();
       CatalogSnapshot catalog,
       CardinalityEstimator estimator,
       PlannerSettings settings,
-      Function<TableDescriptor, Map<Integer, Expression>> indexExpressions, QueryPlanner queries) { this.queries = queries;
+      Function<TableDescriptor, Map<Integer, Expression>> indexExpressions,
+      QueryPlanner queries) {
+    this.queries = queries;
     this.indexExpressions = indexExpressions;
     this.catalog = catalog;
     this.estimator = estimator;
@@ -132,24 +134,56 @@ private final PartitionLookups partitionLookups = new PartitionLookups();
       List<Expression> conditions,
       @Nullable FirstRows first) {
     TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
-    Locking locking = scan instanceof LockingScan locked && !locked.isDeferred() ? Locking.of(locked.lock()) : Locking.NONE;
-    if (!descriptor.isPartitioned()) { return stored(descriptor, needed, conditions, locking, first, scan instanceof LockingScan); }
-    PartitionReads partitions = new PartitionReads(queries, descriptor, (leaf, columns, tests, locks, some) -> stored(leaf, columns, tests, locks, some, false));
+    Locking locking =
+        scan instanceof LockingScan locked && !locked.isDeferred()
+            ? Locking.of(locked.lock())
+            : Locking.NONE;
+    if (!descriptor.isPartitioned()) {
+      return stored(descriptor, needed, conditions, locking, first, scan instanceof LockingScan);
+    }
+    PartitionReads partitions =
+        new PartitionReads(
+            queries,
+            descriptor,
+            (leaf, columns, tests, locks, some) ->
+                stored(leaf, columns, tests, locks, some, false));
     Piece piece = partitions.read(needed, conditions, locking, first);
     if (first == null && !locking.locks()) {
       List<Integer> shown = List.copyOf(needed);
-      partitionLookups.add(piece.plan(), new PartitionLookups.Read(() -> scan.getCluster().createCorrel().getId(), scan instanceof LockingScan ? CONFLICT_COST : 0,
-          more -> partitions.read(needed, Stream.concat(conditions.stream(), more.stream().map(it -> ExpressionTree.mapColumns(it, shown::get))).toList(), locking, null)));
+      partitionLookups.add(
+          piece.plan(),
+          new PartitionLookups.Read(
+              () -> scan.getCluster().createCorrel().getId(),
+              scan instanceof LockingScan ? CONFLICT_COST : 0,
+              more ->
+                  partitions.read(
+                      needed,
+                      Stream.concat(
+                              conditions.stream(),
+                              more.stream().map(it -> ExpressionTree.mapColumns(it, shown::get)))
+                          .toList(),
+                      locking,
+                      null)));
     }
     return piece;
   }
 
-  public PartitionLookups partitionLookups() { return partitionLookups; }
+  public PartitionLookups partitionLookups() {
+    return partitionLookups;
+  }
 
-  QueryPlanner queries() { return queries; }
+  QueryPlanner queries() {
+    return queries;
+  }
 
   /// @param toBeLocked here or by a node above
-  private Piece stored(TableDescriptor descriptor, SortedSet<Integer> needed, List<Expression> conditions, Locking locking, @Nullable FirstRows first, boolean toBeLocked) {
+  private Piece stored(
+      TableDescriptor descriptor,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      Locking locking,
+      @Nullable FirstRows first,
+      boolean toBeLocked) {
     TableLayout layout = layout(descriptor);
     List<ColumnDescriptor> columns = descriptor.publicColumns();
     int[] ordinals = new int[columns.size()];
@@ -178,8 +212,7 @@ private final PartitionLookups partitionLookups = new PartitionLookups();
     }
     AccessPaths.Planned planned = accessPaths.plan(read);
     PhysicalPlan plan = planned.plan();
-    double conflicts =
-        toBeLocked && !(plan instanceof PhysicalPlan.PointGet) ? CONFLICT_COST : 0;
+    double conflicts = toBeLocked && !(plan instanceof PhysicalPlan.PointGet) ? CONFLICT_COST : 0;
     SortedMap<Integer, Integer> shown = new TreeMap<>();
     needed.forEach(column -> shown.put(column, ordinals[column]));
     LookupTarget lookup =

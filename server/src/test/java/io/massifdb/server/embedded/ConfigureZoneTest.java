@@ -1,6 +1,5 @@
 package io.massifdb.server.embedded;
 
-import java.util.List;
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -84,11 +84,19 @@ class ConfigureZoneTest {
   @Test
   void aPartitionHasItsParentsPlacementUntilItGetsItsOwn() throws SQLException {
     try (Connection session = DriverManager.getConnection(URL)) {
-      run(session, "BEGIN", "CREATE TABLE sales (region text) PARTITION BY LIST (region)", "CREATE TABLE sales_us PARTITION OF sales FOR VALUES IN ('us')",
+      run(
+          session,
+          "BEGIN",
+          "CREATE TABLE sales (region text) PARTITION BY LIST (region)",
+          "CREATE TABLE sales_us PARTITION OF sales FOR VALUES IN ('us')",
           "ALTER TABLE sales CONFIGURE ZONE USING gc.ttlseconds = 7200");
       assertThat(zone(session, "sales_us")).isEqualTo("TABLE massif.public.sales|3|[]|[]|7200");
-      run(session, "ALTER TABLE sales_us CONFIGURE ZONE USING constraints = '[+region=us]', num_replicas = 1");
-      assertThat(zone(session, "sales_us")).isEqualTo("TABLE massif.public.sales_us|1|[+region=us]|[]|7200");
+      run(
+          session,
+          "ALTER TABLE sales_us CONFIGURE ZONE USING constraints = '[+region=us]', num_replicas ="
+              + " 1");
+      assertThat(zone(session, "sales_us"))
+          .isEqualTo("TABLE massif.public.sales_us|1|[+region=us]|[]|7200");
       run(session, "ROLLBACK");
     }
   }
@@ -96,13 +104,17 @@ class ConfigureZoneTest {
   @Test
   @EnabledIfSystemProperty(named = "massif.long", matches = ".*")
   void rowsLieInTheRegionOfTheirPartition() throws Exception {
-    run(sql, "CREATE TABLE people (id int, region text) PARTITION BY LIST (region)",
-        "CREATE TABLE people_eu PARTITION OF people FOR VALUES IN ('eu')", "CREATE TABLE people_us PARTITION OF people FOR VALUES IN ('us')",
+    run(
+        sql,
+        "CREATE TABLE people (id int, region text) PARTITION BY LIST (region)",
+        "CREATE TABLE people_eu PARTITION OF people FOR VALUES IN ('eu')",
+        "CREATE TABLE people_us PARTITION OF people FOR VALUES IN ('us')",
         "ALTER TABLE people CONFIGURE ZONE USING constraints = '[+region=eu]'",
         "ALTER TABLE people_us CONFIGURE ZONE USING constraints = '[+region=us]', num_replicas = 1",
         "INSERT INTO people VALUES (1, 'eu'), (2, 'eu')");
     String replicas = "SELECT DISTINCT unnest(replicas) FROM massif_ranges_of('%s') ORDER BY 1";
-    while (!rows(sql, replicas.formatted("people_eu")).equals(List.of("1", "2", "3")) || !rows(sql, replicas.formatted("people_us")).equals(List.of("4"))) {
+    while (!rows(sql, replicas.formatted("people_eu")).equals(List.of("1", "2", "3"))
+        || !rows(sql, replicas.formatted("people_us")).equals(List.of("4"))) {
       Thread.sleep(200);
     }
     run(sql, "UPDATE people SET region = 'us' WHERE id = 2");

@@ -207,11 +207,21 @@ class RestoreTest {
 
   @Test
   void aPartitionedTableTakesItsPartitionsAlong() throws SQLException {
-    run(session, "CREATE TABLE p (id int PRIMARY KEY, v text) PARTITION BY RANGE (id)", "CREATE INDEX p_v ON p (v)",
-        "CREATE TABLE p1 PARTITION OF p FOR VALUES FROM (0) TO (10)", "CREATE TABLE p2 PARTITION OF p DEFAULT", "INSERT INTO p VALUES (1, 'a'), (11, 'b')");
+    run(
+        session,
+        "CREATE TABLE p (id int PRIMARY KEY, v text) PARTITION BY RANGE (id)",
+        "CREATE INDEX p_v ON p (v)",
+        "CREATE TABLE p1 PARTITION OF p FOR VALUES FROM (0) TO (10)",
+        "CREATE TABLE p2 PARTITION OF p DEFAULT",
+        "INSERT INTO p VALUES (1, 'a'), (11, 'b')");
     backUp("");
-    run(session, "DROP TABLE p", "RESTORE TABLE p" + latest, "INSERT INTO p VALUES (1, 'c'), (12, 'd') ON CONFLICT (id) DO UPDATE SET v = excluded.v");
-    assertThat(rows(session, "SELECT tableoid::regclass, * FROM p ORDER BY id")).containsExactly("p1|1|c", "p2|11|b", "p2|12|d");
+    run(
+        session,
+        "DROP TABLE p",
+        "RESTORE TABLE p" + latest,
+        "INSERT INTO p VALUES (1, 'c'), (12, 'd') ON CONFLICT (id) DO UPDATE SET v = excluded.v");
+    assertThat(rows(session, "SELECT tableoid::regclass, * FROM p ORDER BY id"))
+        .containsExactly("p1|1|c", "p2|11|b", "p2|12|d");
     assertThat(rows(session, "SELECT count(*) FROM pg_partition_tree('p_v')")).containsExactly("3");
     assertThat(rows(session, "CHECK TABLE p")).isEmpty();
     run(session, "DROP TABLE p", "RESTORE TABLE p1" + latest, "INSERT INTO p1 VALUES (99, 'z')");

@@ -5,9 +5,9 @@ import io.massifdb.testkit.history.Fate;
 import java.util.List;
 
 /**
- * Items move between the partitions of their lanes, while one lane's partition is made and dissolved
- * into the default partition. A trigger keeps a census, and an inverted index finds items by lane.
- * In every snapshot each item is there once, and census and index agree with the rows.
+ * Items move between the partitions of their lanes, while one lane's partition is made and
+ * dissolved into the default partition. A trigger keeps a census, and an inverted index finds items
+ * by lane. In every snapshot each item is there once, and census and index agree with the rows.
  */
 final class PartitionWorkload implements Workload {
   private static final int ITEMS = 8;
@@ -50,7 +50,9 @@ final class PartitionWorkload implements Workload {
   public List<String> setup() {
     return List.of(
         "CREATE TABLE IF NOT EXISTS census (lane INT PRIMARY KEY, n INT NOT NULL)",
-        "INSERT INTO census SELECT generate_series(0, " + (LANES - 1) + "), 0 ON CONFLICT DO NOTHING",
+        "INSERT INTO census SELECT generate_series(0, "
+            + (LANES - 1)
+            + "), 0 ON CONFLICT DO NOTHING",
         "CREATE TABLE IF NOT EXISTS items (id INT, lane INT, tags INT[], PRIMARY KEY (id, lane))"
             + " PARTITION BY LIST (lane)",
         "CREATE INDEX IF NOT EXISTS items_tags ON items USING gin (tags)",
@@ -62,10 +64,13 @@ final class PartitionWorkload implements Workload {
           UPDATE census SET n = n - 1 WHERE lane = old.lane;
           UPDATE census SET n = n + 1 WHERE lane = new.lane;
           RETURN NULL;
-        END $$""",
+        END $$\
+        """,
         "CREATE OR REPLACE TRIGGER counted AFTER INSERT OR UPDATE OR DELETE ON items"
             + " FOR EACH ROW EXECUTE FUNCTION count_items()",
-        "INSERT INTO items SELECT generate_series(1, " + ITEMS + "), 0, '{0}' ON CONFLICT DO NOTHING");
+        "INSERT INTO items SELECT generate_series(1, "
+            + ITEMS
+            + "), 0, '{0}' ON CONFLICT DO NOTHING");
   }
 
   @Override

@@ -37,8 +37,8 @@ public enum WorkloadKind {
   /** Writes through triggers and GIN indexes, and races under EXCLUDE. */
   PARCELS,
   /** Rows that move between partitions which come and go, with a trigger and an inverted index. */
-PARTITIONS,
-/** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
+  PARTITIONS,
+  /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
   LARGE,
   /** A table that is truncated and loaded again by ingestion. */
   INGESTION,

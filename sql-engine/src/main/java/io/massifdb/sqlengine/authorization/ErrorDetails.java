@@ -38,9 +38,12 @@ public final class ErrorDetails {
     return context == null ? hidden : hidden.withContext(context);
   }
 
-  private static boolean showsRow(String detail) { return detail.startsWith("Failing row") || detail.startsWith("Partition key of the failing row"); }
+  private static boolean showsRow(String detail) {
+    return detail.startsWith("Failing row")
+        || detail.startsWith("Partition key of the failing row");
+  }
 
-private static boolean showsValues(SqlException error, String detail) {
+  private static boolean showsValues(SqlException error, String detail) {
     boolean ofConstraint =
         error.state().code().startsWith("23")
             || error.state().equals(SqlState.WITH_CHECK_OPTION_VIOLATION);

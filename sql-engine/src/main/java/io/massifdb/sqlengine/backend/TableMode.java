@@ -47,9 +47,13 @@ public enum TableMode {
         return changes ? ROW_EXCLUSIVE : ROW_SHARE;
       }
     }
-    return writesToLeaf(plan.plan(), table) ? ROW_EXCLUSIVE : ACCESS_SHARE; }
+    return writesToLeaf(plan.plan(), table) ? ROW_EXCLUSIVE : ACCESS_SHARE;
+  }
 
- private static boolean writesToLeaf(PhysicalPlan plan, long table) {
-   return plan instanceof PhysicalPlan.PartitionedWrite write ? write.leaves().containsKey(table) : plan instanceof PhysicalPlan.WithSteps && Each.any(plan.children(), it -> writesToLeaf(it, table));
- }
+  private static boolean writesToLeaf(PhysicalPlan plan, long table) {
+    return plan instanceof PhysicalPlan.PartitionedWrite write
+        ? write.leaves().containsKey(table)
+        : plan instanceof PhysicalPlan.WithSteps
+            && Each.any(plan.children(), it -> writesToLeaf(it, table));
+  }
 }

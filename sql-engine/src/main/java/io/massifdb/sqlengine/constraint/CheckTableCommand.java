@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.constraint;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
@@ -73,7 +73,12 @@ public final class CheckTableCommand {
     this.attempts = attempts;
     this.resources = resources;
     this.executor = executor;
-    this.tables = statement.tables().stream().map(this::ownedTable).flatMap(it -> PartitionTree.leaves(transaction.catalog(), it).stream()).distinct().toList();
+    this.tables =
+        statement.tables().stream()
+            .map(this::ownedTable)
+            .flatMap(it -> PartitionTree.leaves(transaction.catalog(), it).stream())
+            .distinct()
+            .toList();
   }
 
   private boolean isSystem(List<String> parts) {
@@ -130,7 +135,8 @@ public final class CheckTableCommand {
     Set<Long> read = new TreeSet<>();
     for (TableDescriptor table : tables) {
       read.add(table.id());
-      PartitionTree.foreignKeys(transaction.catalog(), table).forEach(key -> read.add(key.referencedTableId()));
+      PartitionTree.foreignKeys(transaction.catalog(), table)
+          .forEach(key -> read.add(key.referencedTableId()));
     }
     transaction.noteUse(read);
     transaction.touch(read, session.interruption()::check);

@@ -1,15 +1,15 @@
 package io.massifdb.sqlengine.constraint;
 
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.catalog.partition.PartitionConstraint;
-import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionConstraint;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.ResultCursor;
@@ -26,13 +26,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows of a table that violate NOT NULL, CHECK, the bounds of a partition or a foreign key, or that hold an outdated
- * value of an index expression. Each constraint is one query.
+ * Finds the rows of a table that violate NOT NULL, CHECK, the bounds of a partition or a foreign
+ * key, or that hold an outdated value of an index expression. Each constraint is one query.
  */
 public final class ConstraintCheck {
   private final TableDescriptor table;
   private final CatalogSnapshot catalog;
-private final List<ForeignKey> foreignKeys;
+  private final List<ForeignKey> foreignKeys;
   private final Queries queries;
   private final RowText text;
   private final Consumer<Problem> report;
@@ -54,7 +54,11 @@ private final List<ForeignKey> foreignKeys;
     this.report = report;
     CatalogSnapshot bare = catalog.with(bare(table));
     this.foreignKeys = PartitionTree.foreignKeys(catalog, table);
-for (ForeignKey key : foreignKeys) { for (TableDescriptor leaf : PartitionTree.leaves(catalog, catalog.table(key.referencedTableId()).orElseThrow())) { bare = bare.with(bare(leaf)); }
+    for (ForeignKey key : foreignKeys) {
+      for (TableDescriptor leaf :
+          PartitionTree.leaves(catalog, catalog.table(key.referencedTableId()).orElseThrow())) {
+        bare = bare.with(bare(leaf));
+      }
     }
     this.catalog = bare;
   }
@@ -91,8 +95,14 @@ for (ForeignKey key : foreignKeys) { for (TableDescriptor leaf : PartitionTree.l
       }
     }
     String bounds = PartitionConstraint.of(catalog, table);
- if (bounds != null) { find(Kind.CHECK_VIOLATION, "partition constraint", "NOT (" + bounds + ")", StoredText.ownColumns(bounds)); }
- for (ForeignKey key : foreignKeys) {
+    if (bounds != null) {
+      find(
+          Kind.CHECK_VIOLATION,
+          "partition constraint",
+          "NOT (" + bounds + ")",
+          StoredText.ownColumns(bounds));
+    }
+    for (ForeignKey key : foreignKeys) {
       if (key.validated()) {
         find(Kind.FOREIGN_KEY_VIOLATION, key.name(), lacksParent(key), key.columnIds());
       }

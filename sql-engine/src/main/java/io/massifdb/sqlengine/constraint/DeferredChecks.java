@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.constraint;
 
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.expression.SqlException;
@@ -83,12 +83,15 @@ public final class DeferredChecks {
   }
 
   /** A key of a partitioned table is checked as the keys of its partitions. */
- private void addWithParts(TableDescriptor table, IndexDescriptor key, Map<Long, ForeignKey.Timing> found) {
-   found.put(key.oid(), key.timing());
-   for (TableDescriptor child : PartitionTree.children(transaction.catalog(), table)) { PartitionTree.part(child, key.oid()).ifPresent(part -> addWithParts(child, part, found)); }
- }
+  private void addWithParts(
+      TableDescriptor table, IndexDescriptor key, Map<Long, ForeignKey.Timing> found) {
+    found.put(key.oid(), key.timing());
+    for (TableDescriptor child : PartitionTree.children(transaction.catalog(), table)) {
+      PartitionTree.part(child, key.oid()).ifPresent(part -> addWithParts(child, part, found));
+    }
+  }
 
- /** The oids of all constraints of the name: different tables may have one each. */
+  /** The oids of all constraints of the name: different tables may have one each. */
   private Set<Long> constraints(String name, boolean toDeferred) {
     Map<Long, ForeignKey.Timing> found = new TreeMap<>();
     for (TableDescriptor table : transaction.catalog().tables(databaseId)) {

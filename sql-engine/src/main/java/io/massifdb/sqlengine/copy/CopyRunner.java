@@ -12,7 +12,6 @@ import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -89,7 +88,7 @@ public final class CopyRunner {
           null,
           "Use INSERT statements instead.");
     }
-    
+
     session.progress().beginCopy(table.id(), true);
     CopyIn started =
         new CopyIn(
@@ -152,8 +151,14 @@ public final class CopyRunner {
             null,
             "Try the COPY (SELECT ...) TO variant.");
       }
-      if (table.isPartitioned()) { throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot copy from partitioned table \"" + table.name() + "\"", null, "Try the COPY (SELECT ...) TO variant."); }
-List<String> names =
+      if (table.isPartitioned()) {
+        throw new SqlException(
+            SqlState.WRONG_OBJECT_TYPE,
+            "cannot copy from partitioned table \"" + table.name() + "\"",
+            null,
+            "Try the COPY (SELECT ...) TO variant.");
+      }
+      List<String> names =
           columns(copy, table).stream().map(column -> Names.quoted(column.name())).toList();
       sql =
           "SELECT "

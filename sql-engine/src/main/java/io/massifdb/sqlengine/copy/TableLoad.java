@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.copy;
 
-import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.bulk.BatchInserter;
@@ -12,8 +11,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
-import java.util.Set;
-import java.util.TreeSet;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -35,11 +33,15 @@ public final class TableLoad implements AutoCloseable {
   /**
    * @param statement of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
    */
-  public TableLoad(PlanExecutor executor, PlannedStatement statement) { this.statement = statement;
+  public TableLoad(PlanExecutor executor, PlannedStatement statement) {
+    this.statement = statement;
     this.executor = executor;
     this.inserter = new BatchInserter((PhysicalPlan.Mutation) statement.plan());
     this.unchecked = new ReferenceEvents(executor.triggers());
-    ingesting = statement.plan() instanceof PhysicalPlan.Insert insert && executor.bulk().mayIngest(insert) ? executor.beginInsert(statement) : null;
+    ingesting =
+        statement.plan() instanceof PhysicalPlan.Insert insert && executor.bulk().mayIngest(insert)
+            ? executor.beginInsert(statement)
+            : null;
   }
 
   /** The columns of the batch are the plan's parameters. */

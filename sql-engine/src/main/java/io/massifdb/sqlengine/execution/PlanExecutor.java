@@ -155,7 +155,7 @@ public final class PlanExecutor {
   public static String tagOf(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.PartitionedWrite write -> tagOf(write.statement());
-case PhysicalPlan.Insert _ -> "INSERT";
+      case PhysicalPlan.Insert _ -> "INSERT";
       case PhysicalPlan.Update _ -> "UPDATE";
       case PhysicalPlan.Delete _ -> "DELETE";
       default -> "SELECT FOR UPDATE";
@@ -225,9 +225,12 @@ case PhysicalPlan.Insert _ -> "INSERT";
 
   /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
   public ExecutionContext beginInsert(PlannedStatement plan) {
- if (plan.plan() instanceof PhysicalPlan.Insert insert) { return beginInsert(insert, plan.tables(), evaluation(List.of()), false); }
- beginStatement(plan);
- return context(evaluation(List.of()), null, false); }
+    if (plan.plan() instanceof PhysicalPlan.Insert insert) {
+      return beginInsert(insert, plan.tables(), evaluation(List.of()), false);
+    }
+    beginStatement(plan);
+    return context(evaluation(List.of()), null, false);
+  }
 
   private ExecutionContext beginInsert(
       PhysicalPlan.Insert insert, Set<Long> tables, EvaluationContext evaluation, boolean guards) {

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.schemachange;
 
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.TransactionAccess;
@@ -39,11 +39,18 @@ final class DdlFences {
     Set<Long> read = new TreeSet<>(filled);
     change.checks().forEach(check -> read.add(check.tableId()));
     read.removeAll(own);
-    // The statements that follow a DETACH or an ATTACH move rows, and must not miss those of others.
- for (TableDescriptor table : change.catalog().tablesChangedSince(before)) {
-   if (!own.contains(table.id()) && before.table(table.id()).filter(it -> !it.partitioning().routesAs(table.partitioning())).isPresent()) { read.add(table.id()); }
- }
- if (!read.isEmpty()) {
+    // The statements that follow a DETACH or an ATTACH move rows, and must not miss those of
+    // others.
+    for (TableDescriptor table : change.catalog().tablesChangedSince(before)) {
+      if (!own.contains(table.id())
+          && before
+              .table(table.id())
+              .filter(it -> !it.partitioning().routesAs(table.partitioning()))
+              .isPresent()) {
+        read.add(table.id());
+      }
+    }
+    if (!read.isEmpty()) {
       read.addAll(ChangedTables.incompatible(before, change.catalog()));
       fence(read);
     }

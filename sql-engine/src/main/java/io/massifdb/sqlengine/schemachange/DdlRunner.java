@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.schemachange;
 
-import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -12,6 +11,7 @@ import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
@@ -110,7 +110,8 @@ public final class DdlRunner {
     writer.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
   }
 
-  private void changeCatalog(Statement statement, boolean onlyStatement, String sql, Arguments arguments) {
+  private void changeCatalog(
+      Statement statement, boolean onlyStatement, String sql, Arguments arguments) {
     CatalogSnapshot before = withDefinitionsResolved();
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
@@ -133,7 +134,7 @@ public final class DdlRunner {
       return;
     }
     change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
-change = ReplicatedTables.settled(change, statement, before);
+    change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
@@ -156,7 +157,7 @@ change = ReplicatedTables.settled(change, statement, before);
     RowRewrite.requireAlone(change);
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
-boolean alone = onlyStatement && !PartitionUpkeep.spansTree(before, change.catalog());
+    boolean alone = onlyStatement && !PartitionUpkeep.spansTree(before, change.catalog());
     // A job has no session in which to call routines.
     boolean inJob = alone && !indexesByRoutine(change);
     Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);

@@ -7,7 +7,6 @@ import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.copy.TableLoad;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;

@@ -16,7 +16,8 @@ record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
   /** What else computes rows would read columns that the rewritten ones no longer have. */
   static boolean hasCompany(SchemaChange change) {
     boolean others =
-        change.rewrites().stream().map(it -> it.old().id()).distinct().count() < change.rewrites().size()
+        change.rewrites().stream().map(it -> it.old().id()).distinct().count()
+                < change.rewrites().size()
             || !change.newValues().isEmpty()
             || !change.newDefaults().isEmpty()
             || !change.newIndexes().isEmpty();

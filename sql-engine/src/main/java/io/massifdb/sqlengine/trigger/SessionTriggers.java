@@ -33,7 +33,7 @@ public final class SessionTriggers implements TriggerSession {
   /** The count of writes at the last one to a table, by the hash of the table. */
   private final long[] lastWrites = new long[COUNTERS];
 
-private long writes;
+  private long writes;
 
   public SessionTriggers(
       SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
@@ -56,10 +56,13 @@ private long writes;
   }
 
   @Override
-  public long writes() { return writes; }
+  public long writes() {
+    return writes;
+  }
 
-@Override
-public long lastWriteTo(long tableId) { return lastWrites[Math.floorMod(tableId, COUNTERS)];
+  @Override
+  public long lastWriteTo(long tableId) {
+    return lastWrites[Math.floorMod(tableId, COUNTERS)];
   }
 
   @Override

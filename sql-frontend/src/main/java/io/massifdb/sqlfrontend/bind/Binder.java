@@ -111,7 +111,9 @@ public final class Binder {
   }
 
   /// What the table itself computes of a new row, and demands of it.
-  public BoundStatement.NewRow newRow(TableDescriptor table) { return TableExpressions.newRow(table, new Binding(context, cluster, resolutions)); }
+  public BoundStatement.NewRow newRow(TableDescriptor table) {
+    return TableExpressions.newRow(table, new Binding(context, cluster, resolutions));
+  }
 
   /// The condition of a domain; the input row's one column is VALUE.
   public RowExpressions valueCondition(Expr condition, SqlType type) {

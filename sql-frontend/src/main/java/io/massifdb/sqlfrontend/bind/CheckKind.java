@@ -4,10 +4,10 @@ package io.massifdb.sqlfrontend.bind;
 public enum CheckKind {
   CONSTRAINT,
   /// The bounds of a partition that the statement names.
-PARTITION,
-/// The bounds of the partition that a row was routed to before it changed.
-ROUTED,
-/// WITH CHECK OPTION.
+  PARTITION,
+  /// The bounds of the partition that a row was routed to before it changed.
+  ROUTED,
+  /// WITH CHECK OPTION.
   VIEW,
   /// A policy, of the row that INSERT proposes or UPDATE makes.
   POLICY,

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.expression.text.TextFormat;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
@@ -16,6 +15,7 @@ import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.CanonicalText;
+import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserCasts;
 import io.massifdb.expression.type.UserValues;
@@ -106,7 +106,9 @@ public final class Deparser {
   }
 
   /// A value as the session writes it.
-  public String shown(Object value, SqlType type) { return TextFormat.format(value, type, session); }
+  public String shown(Object value, SqlType type) {
+    return TextFormat.format(value, type, session);
+  }
 
   /// As the key of an index: in parentheses unless it looks like a call.
   public String indexKey(Definition definition, Style style) {

@@ -63,7 +63,7 @@ final class FromPrinter {
               : printer.objects.of(relation, printer.ctes.contains(own));
     }
     source = item.only() ? "ONLY " + source : source;
-String name = requireNonNull(entries.of(item));
+    String name = requireNonNull(entries.of(item));
     String columns = entry.table() == null ? columnList(item) : tableColumns(item, entry);
     boolean implied = name.equals(own) && columns.isEmpty() && !EntryNames.hasAlias(item);
     return implied ? source : source + " " + Printer.name(name) + columns;

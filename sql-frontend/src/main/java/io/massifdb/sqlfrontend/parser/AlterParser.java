@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.sqlfrontend.tree.Only;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -10,6 +9,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
@@ -182,9 +182,9 @@ final class AlterParser {
         yield new AlterAction.SetOwner(new RoleParser(statements).role());
       }
       case "attach" -> new PartitionParser(statements).attach();
-case "detach" -> new PartitionParser(statements).detach();
-case "inherit" -> throw in.unsupported("INHERIT", first);
-case "split" -> new AlterAction.SplitAt(points());
+      case "detach" -> new PartitionParser(statements).detach();
+      case "inherit" -> throw in.unsupported("INHERIT", first);
+      case "split" -> new AlterAction.SplitAt(points());
       case "unsplit" -> new AlterAction.Unsplit(in.accept("all") ? List.of() : points());
       case "set" -> set(first);
       case "validate" -> {

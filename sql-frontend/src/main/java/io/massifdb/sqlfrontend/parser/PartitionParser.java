@@ -1,31 +1,32 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.sqlfrontend.lexer.SqlToken;
-import java.util.ArrayList;
-import io.massifdb.sqlfrontend.tree.PartitionClauses;
-import java.util.HashMap;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import org.apache.calcite.sql.SqlIdentifier;
-import java.util.List;
-import java.util.Map;
-import io.massifdb.catalog.descriptor.Partitioning;
-import org.jspecify.annotations.Nullable;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.PartitionClauses.Bound;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EOF;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.COMMA;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.DEFAULT_;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EOF;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.FOR;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.IN;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.WITH;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.FROM;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TO;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ICONST;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.IN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.COMMA;
-import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.ICONST;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TO;
+import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.WITH;
+
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.PartitionClauses;
+import io.massifdb.sqlfrontend.tree.PartitionClauses.Bound;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /// The clauses of CREATE and ALTER about partitions.
 final class PartitionParser {
@@ -49,7 +50,8 @@ final class PartitionParser {
         return new PartitionClauses.By(strategy, new DdlParser(statements).indexElements());
       }
     }
-    throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "unrecognized partitioning strategy \"" + word + "\"");
+    throw new SqlException(
+        SqlState.INVALID_PARAMETER_VALUE, "unrecognized partitioning strategy \"" + word + "\"");
   }
 
   /// ATTACH has been read.
@@ -62,7 +64,8 @@ final class PartitionParser {
   /// DETACH has been read.
   AlterAction detach() throws ParseException {
     in.expect("partition");
-    return new AlterAction.DetachPartition(statements.name(), in.accept("concurrently"), in.accept("finalize"));
+    return new AlterAction.DetachPartition(
+        statements.name(), in.accept("concurrently"), in.accept("finalize"));
   }
 
   Bound bound() throws ParseException {
@@ -89,13 +92,15 @@ final class PartitionParser {
     do {
       SqlToken word = in.next();
       if (!word.is("modulus") && !word.is("remainder")) {
-        throw in.invalid("unrecognized hash partition bound specification \"" + word.value + "\"", word);
+        throw in.invalid(
+            "unrecognized hash partition bound specification \"" + word.value + "\"", word);
       }
       if (!in.at(ICONST)) {
         throw in.syntaxError(in.peek(1));
       }
       if (given.put(word.value, statements.integer()) != null) {
-        throw new SqlException(SqlState.DUPLICATE_OBJECT, word.value + " for hash partition provided more than once");
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT, word.value + " for hash partition provided more than once");
       }
     } while (in.accept(COMMA));
     in.expect(RPAREN);

@@ -1,7 +1,5 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -11,6 +9,7 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
@@ -45,12 +44,15 @@ final class TableParser {
       return createTableAs(name, ifNotExists, temporary, false);
     }
     SqlIdentifier parent = in.accept("partition", "of") ? statements.name() : null;
-boolean listed = parent == null || in.at(LPAREN);
-if (listed) { in.expect(LPAREN); }
+    boolean listed = parent == null || in.at(LPAREN);
+    if (listed) {
+      in.expect(LPAREN);
+    }
     List<ColumnDefinition> columns = new ArrayList<>();
     List<TableConstraint> constraints = new ArrayList<>();
     List<TableLike> likes = new ArrayList<>();
-    while (listed && !in.at(RPAREN)) { if (parent == null && in.accept(LIKE)) {
+    while (listed && !in.at(RPAREN)) {
+      if (parent == null && in.accept(LIKE)) {
         likes.add(like(columns.size()));
       } else if (constraintAhead()) {
         constraints.add(tableConstraint());
@@ -66,10 +68,15 @@ if (listed) { in.expect(LPAREN); }
         throw in.syntaxError(in.peek(1));
       }
     }
-    if (listed) { in.expect(RPAREN); }
- PartitionParser partitions = new PartitionParser(statements);
- PartitionClauses clauses = new PartitionClauses(parent == null ? null : new PartitionClauses.Of(parent, partitions.bound()), partitions.by());
- Map<String, String> options = tail();
+    if (listed) {
+      in.expect(RPAREN);
+    }
+    PartitionParser partitions = new PartitionParser(statements);
+    PartitionClauses clauses =
+        new PartitionClauses(
+            parent == null ? null : new PartitionClauses.Of(parent, partitions.bound()),
+            partitions.by());
+    Map<String, String> options = tail();
     return new Statement.CreateTable(
         name, ifNotExists, temporary, onCommit, columns, constraints, likes, options, clauses);
   }
@@ -105,7 +112,8 @@ if (listed) { in.expect(LPAREN); }
 
   private Map<String, String> tail() throws ParseException {
     Map<String, String> options = Map.of();
-    if (in.word(1, "inherits")) { throw in.unsupported("INHERITS", in.peek(1));
+    if (in.word(1, "inherits")) {
+      throw in.unsupported("INHERITS", in.peek(1));
     }
     if (in.accept(USING)) {
       statements.ignored.accessMethod();
@@ -192,20 +200,25 @@ if (listed) { in.expect(LPAREN); }
     SqlIdentifier name = in.SimpleIdentifier();
     TypeNames.Read type = TypeNames.read(in);
     ColumnState state = new ColumnState(name, type.type(), type.serial());
-    return column(state); }
+    return column(state);
+  }
 
   /// What a partition says of a column that it has from its parent.
   private ColumnDefinition columnOptions() throws ParseException {
     SqlIdentifier name = in.SimpleIdentifier();
-    if (in.accept(WITH)) { in.expect("options"); }
+    if (in.accept(WITH)) {
+      in.expect("options");
+    }
     return column(new ColumnState(name, SqlType.UNKNOWN, false));
   }
 
   private ColumnDefinition column(ColumnState state) throws ParseException {
-  while (constraint(state)) {
+    while (constraint(state)) {
       // Everything happens in the condition.
     }
-    return new ColumnDefinition(state.name, state.type,
+    return new ColumnDefinition(
+        state.name,
+        state.type,
         state.serial,
         state.filling,
         state.sequence,

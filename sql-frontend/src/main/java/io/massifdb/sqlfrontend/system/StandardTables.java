@@ -1,13 +1,12 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
-import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.sqlfrontend.system.activity.MassifContention;
 import io.massifdb.sqlfrontend.system.activity.MassifLockWaits;
 import io.massifdb.sqlfrontend.system.activity.PgLocks;
 import io.massifdb.sqlfrontend.system.activity.PgStatSsl;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCatalogName;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCharacterSets;
 import io.massifdb.sqlfrontend.system.informationschema.InformationCheckConstraints;
@@ -28,6 +27,7 @@ import io.massifdb.sqlfrontend.system.informationschema.InformationTablePrivileg
 import io.massifdb.sqlfrontend.system.informationschema.InformationTables;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTriggers;
 import io.massifdb.sqlfrontend.system.informationschema.InformationViews;
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgAttrdef;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgAttribute;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgAuthMembers;
@@ -212,11 +212,9 @@ final class StandardTables {
           "pg_foreign_data_wrapper",
           "pg_foreign_server",
           "pg_foreign_table",
-          
           "pg_init_privs",
           "pg_largeobject",
           "pg_parameter_acl",
-          
           "pg_prepared_xacts",
           "pg_replication_origin",
           "pg_rules",

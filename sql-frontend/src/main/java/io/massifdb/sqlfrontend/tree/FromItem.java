@@ -14,8 +14,13 @@ public sealed interface FromItem extends Node {
 
   /// A table, a view or a CTE.
   ///
-/// @param only without the rows of partitions
-record Table(List<String> name, @Nullable Alias alias, int position, boolean only) implements FromItem { public Table(List<String> name, @Nullable Alias alias, int position) { this(name, alias, position, false); } }
+  /// @param only without the rows of partitions
+  record Table(List<String> name, @Nullable Alias alias, int position, boolean only)
+      implements FromItem {
+    public Table(List<String> name, @Nullable Alias alias, int position) {
+      this(name, alias, position, false);
+    }
+  }
 
   record Derived(QueryExpr query, boolean lateral, Alias alias, int position) implements FromItem {}
 

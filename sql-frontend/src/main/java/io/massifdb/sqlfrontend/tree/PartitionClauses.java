@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.tree;
 
-import org.apache.calcite.sql.SqlIdentifier;
-import java.util.List;
 import io.massifdb.catalog.descriptor.Partitioning;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// What CREATE TABLE says of partitions.

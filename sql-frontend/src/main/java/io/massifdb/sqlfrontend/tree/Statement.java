@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.tree;
 
-import io.massifdb.expression.range.Bound;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
@@ -152,8 +151,31 @@ public sealed interface Statement {
       TableProperties.OnCommit onCommit,
       List<ColumnDefinition> columns,
       List<TableConstraint> constraints,
-      List<TableLike> likes, Map<String, String> options, PartitionClauses partitions) implements Statement {
- public CreateTable(SqlIdentifier name, boolean ifNotExists, boolean temporary, TableProperties.OnCommit onCommit, List<ColumnDefinition> columns, List<TableConstraint> constraints, List<TableLike> likes, Map<String, String> options) { this(name, ifNotExists, temporary, onCommit, columns, constraints, likes, options, PartitionClauses.NONE); } }
+      List<TableLike> likes,
+      Map<String, String> options,
+      PartitionClauses partitions)
+      implements Statement {
+    public CreateTable(
+        SqlIdentifier name,
+        boolean ifNotExists,
+        boolean temporary,
+        TableProperties.OnCommit onCommit,
+        List<ColumnDefinition> columns,
+        List<TableConstraint> constraints,
+        List<TableLike> likes,
+        Map<String, String> options) {
+      this(
+          name,
+          ifNotExists,
+          temporary,
+          onCommit,
+          columns,
+          constraints,
+          likes,
+          options,
+          PartitionClauses.NONE);
+    }
+  }
 
   /// LIKE among the columns of CREATE TABLE.
   ///
@@ -484,9 +506,11 @@ public sealed interface Statement {
     record SetOwner(SqlIdentifier owner) implements AlterAction {}
 
     /// @param bound null for an index
-    record AttachPartition(SqlIdentifier name, PartitionClauses.@Nullable Bound bound) implements AlterAction {}
+    record AttachPartition(SqlIdentifier name, PartitionClauses.@Nullable Bound bound)
+        implements AlterAction {}
 
-    record DetachPartition(SqlIdentifier name, boolean concurrently, boolean finalizes) implements AlterAction {}
+    record DetachPartition(SqlIdentifier name, boolean concurrently, boolean finalizes)
+        implements AlterAction {}
 
     /// ENABLE or DISABLE TRIGGER.
     ///

@@ -10,8 +10,8 @@ enum Form {
   POLICIES,
   /** A function with a generated body, and a query that calls it. */
   ROUTINES,
-/** A change and a query of a partitioned table. */
-PARTITIONS,
+  /** A change and a query of a partitioned table. */
+  PARTITIONS,
   /** Whole rows and their expansion, as in {@code (r).*}. */
   RECORDS,
   /** Calls of {@code nextval}, which are counted afterwards. */

@@ -47,7 +47,9 @@ final class PartitionForm {
       statements.add(sql(change, Tree.option(" WHERE ", condition(2))));
     }
     statements.add(
-        sql("SELECT tableoid::regclass::text, * FROM parted", Tree.option(" WHERE ", condition(2))));
+        sql(
+            "SELECT tableoid::regclass::text, * FROM parted",
+            Tree.option(" WHERE ", condition(2))));
     return statements;
   }
 
@@ -58,7 +60,9 @@ final class PartitionForm {
     keys.add(key);
     String strategy = choices.any("RANGE", "LIST", "HASH");
     statements.add(
-        sql("CREATE TABLE %s %s PARTITION BY %s (%s)".formatted(name, definition, strategy, key.name())));
+        sql(
+            "CREATE TABLE %s %s PARTITION BY %s (%s)"
+                .formatted(name, definition, strategy, key.name())));
     List<String> bounds = bounds(strategy, key.type());
     for (int i = 0; i < bounds.size(); i++) {
       String of = "PARTITION OF " + name + " " + bounds.get(i);
@@ -92,7 +96,8 @@ final class PartitionForm {
     Field key = choices.of(keys);
     String value = key.type().anyLiteral(choices);
     return switch (choices.below(depth > 0 ? 8 : 6)) {
-      case 0, 1, 2 -> sql(key.name() + choices.any(" = ", " < ", " <= ", " > ", " >= ", " <> ") + value);
+      case 0, 1, 2 ->
+          sql(key.name() + choices.any(" = ", " < ", " <= ", " > ", " >= ", " <> ") + value);
       case 3 -> sql(key.name() + " IN (" + value + ", " + key.type().anyLiteral(choices) + ")");
       case 4 -> sql(key.name() + choices.any(" IS NULL", " IS NOT NULL"));
       case 5 -> {
@@ -102,7 +107,8 @@ final class PartitionForm {
                 .toList();
         yield queries.expressions().condition(Scope.of(columns, List.of()), 2);
       }
-      default -> sql("(", condition(depth - 1), choices.any(" AND ", " OR "), condition(depth - 1), ")");
+      default ->
+          sql("(", condition(depth - 1), choices.any(" AND ", " OR "), condition(depth - 1), ")");
     };
   }
 

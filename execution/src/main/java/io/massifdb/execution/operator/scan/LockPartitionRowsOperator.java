@@ -1,20 +1,21 @@
 package io.massifdb.execution.operator.scan;
 
 import static java.util.Objects.requireNonNull;
-import java.util.Set;
+
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.Portions;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
-import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.expression.eval.EvaluationContext;
-import java.util.Map;
-import java.util.BitSet;
 import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Locks the rows of a partitioned table that pass through it, each in its partition.
 public final class LockPartitionRowsOperator implements Operator {
@@ -23,7 +24,11 @@ public final class LockPartitionRowsOperator implements Operator {
   private final DataAccess data;
   private final EvaluationContext context;
 
-  public LockPartitionRowsOperator(PhysicalPlan.LockPartitionRows plan, Operator input, DataAccess data, EvaluationContext context) {
+  public LockPartitionRowsOperator(
+      PhysicalPlan.LockPartitionRows plan,
+      Operator input,
+      DataAccess data,
+      EvaluationContext context) {
     this.plan = plan;
     this.input = new Portions(input);
     this.data = data;
@@ -63,7 +68,8 @@ public final class LockPartitionRowsOperator implements Operator {
     }
     byTable.forEach((table, builder) -> {
       PhysicalPlan.LockRows lock = requireNonNull(plan.partitions().get(table));
-      RowLocker locker = new RowLocker(lock.index(), new Expressions(lock.keys()), lock.locking(), data, context);
+      RowLocker locker =
+          new RowLocker(lock.index(), new Expressions(lock.keys()), lock.locking(), data, context);
       int[] rows = builder.build().toArray();
       @Nullable Key[] keys = locker.keys(batch.select(rows, rows.length));
       Set<Key> locked = locker.fetch(keys).keySet();

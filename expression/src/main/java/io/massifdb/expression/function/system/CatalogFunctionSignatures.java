@@ -59,7 +59,7 @@ public final class CatalogFunctionSignatures {
           "pg_get_serial_sequence(text,text) text",
           "pg_get_statisticsobjdef_columns(oid) text",
           "pg_get_partkeydef(oid) text",
-"pg_partition_root(regclass) regclass",
+          "pg_partition_root(regclass) regclass",
           "pg_get_partition_constraintdef(oid) text",
           "obj_description(oid) text",
           "obj_description(oid,name) text",
@@ -161,7 +161,7 @@ public final class CatalogFunctionSignatures {
       List.of(
           "massif_ranges_of(regclass) record",
           "pg_get_keywords() record",
-"pg_partition_tree(regclass) record",
+          "pg_partition_tree(regclass) record",
           "pg_get_publication_tables(text) record",
           "pg_stat_statements(bool) record",
           "pg_options_to_table(text[]) record",
@@ -189,7 +189,14 @@ public final class CatalogFunctionSignatures {
           .with(acts ? Flag.VOLATILE : Flag.STABLE, Flag.GATEWAY_ONLY);
     }
     SETS.forEach(signature -> registerSet(registry, signature));
-registry.rows("pg_partition_ancestors(regclass) regclass", (a, site) -> site.context().catalog().rows("pg_partition_ancestors", List.of(a)).stream().map(it -> it.values().getFirst()).iterator()).with(Flag.STABLE, Flag.GATEWAY_ONLY);
+    registry
+        .rows(
+            "pg_partition_ancestors(regclass) regclass",
+            (a, site) ->
+                site.context().catalog().rows("pg_partition_ancestors", List.of(a)).stream()
+                    .map(it -> it.values().getFirst())
+                    .iterator())
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
         .strict(
             "oidvectortypes(oidvector) text",

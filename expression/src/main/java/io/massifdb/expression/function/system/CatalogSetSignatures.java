@@ -14,7 +14,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -65,7 +64,6 @@ public final class CatalogSetSignatures {
           }
           return at < name.length() ? name.substring(at, at + 1) : "";
         });
-    
   }
 
   /// The elements with their numbers.

@@ -1,14 +1,14 @@
 package io.massifdb.sqlengine.replication.decode;
 
-import io.massifdb.catalog.partition.PartitionTree;
-import java.util.Comparator;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.replication.pgoutput.Messages;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,8 +33,10 @@ record PublishedSchema(CatalogSnapshot catalog, Map<Long, TableShape> tables) {
       List<PublishedTable> sources =
           PublishedTable.of(table, later).stream()
               .filter(it -> publications.contains(it.publication().name()))
-              .sorted(Comparator.comparingInt(it -> PartitionTree.ancestors(later, it.sentAs()).size())).toList();
- if (!sources.isEmpty() && !table.isPartitioned()) {
+              .sorted(
+                  Comparator.comparingInt(it -> PartitionTree.ancestors(later, it.sentAs()).size()))
+              .toList();
+      if (!sources.isEmpty() && !table.isPartitioned()) {
         TableShape known = tables.get(table.id());
         String schema = later.schema(sources.getFirst().sentAs().schemaId()).orElseThrow().name();
         shapes.put(
@@ -47,10 +49,16 @@ record PublishedSchema(CatalogSnapshot catalog, Map<Long, TableShape> tables) {
     return new PublishedSchema(later, shapes);
   }
 
-  /** Whether a TRUNCATE is sent for the table. One that is sent as its root speaks for all partitions, once, and only if all were emptied. */
+  /**
+   * Whether a TRUNCATE is sent for the table. One that is sent as its root speaks for all
+   * partitions, once, and only if all were emptied.
+   */
   boolean announcesTruncate(TableShape shape, PublishedSchema after) {
     List<TableDescriptor> leaves = PartitionTree.leaves(after.catalog, shape.table().descriptor());
-    return leaves.getFirst().id() == shape.descriptor().id() && leaves.stream().map(it -> after.tables.get(it.id())).allMatch(it -> it != null && moveTo(it) == Move.TRUNCATED);
+    return leaves.getFirst().id() == shape.descriptor().id()
+        && leaves.stream()
+            .map(it -> after.tables.get(it.id()))
+            .allMatch(it -> it != null && moveTo(it) == Move.TRUNCATED);
   }
 
   List<KeySpan> spans() {

@@ -52,17 +52,17 @@ final class TableShape {
     this.sources = sources;
     this.descriptor = sources.getFirst().table();
     TableDescriptor sentAs = sources.getFirst().sentAs();
-String schema = catalog.schema(sentAs.schemaId()).orElseThrow().name();
+    String schema = catalog.schema(sentAs.schemaId()).orElseThrow().name();
     List<ColumnDescriptor> columns = sources.getFirst().columns();
-    if (sources.stream().anyMatch(it -> it.sentAs().id() == sentAs.id() && !it.columns().equals(columns))) {
+    if (sources.stream()
+        .anyMatch(it -> it.sentAs().id() == sentAs.id() && !it.columns().equals(columns))) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "cannot use different column lists for table \"%s.%s\" in different publications"
               .formatted(schema, descriptor.name()));
     }
     this.layout = TableLayout.of(descriptor, schema);
-    this.table =
-        new Messages.Table(sentAs, schema, columns, ReplicaIdentity.columnIds(descriptor));
+    this.table = new Messages.Table(sentAs, schema, columns, ReplicaIdentity.columnIds(descriptor));
     this.description = messages.describe(table, catalog);
     this.ordinals = columns.stream().mapToInt(it -> descriptor.ordinal(it.id())).toArray();
     for (Publication.Action action : Publication.Action.values()) {

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
-import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Publication;
@@ -28,6 +27,7 @@ import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RowLock;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +57,9 @@ final class DmlTarget {
   private final TableDescriptor named;
   private final String namedSchema;
 
-/// ONLY a partitioned table, which has no rows of its own.
-private final boolean empty;
+  /// ONLY a partitioned table, which has no rows of its own.
+  private final boolean empty;
+
   private final WritePolicies policies;
   private TableDescriptor table;
   private String schema;
@@ -71,7 +72,8 @@ private final boolean empty;
     this.access = scope.access();
     RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
     this.named = changeable(found, name);
-    this.namedSchema = found.schema(); this.empty = name instanceof Only && named.isPartitioned();
+    this.namedSchema = found.schema();
+    this.empty = name instanceof Only && named.isPartitioned();
     this.table = named;
     this.schema = namedSchema;
     this.alias = alias == null ? named.name() : alias.getSimple();
@@ -179,7 +181,9 @@ private final boolean empty;
 
   /// The row with the conditions of the command's policies, and of the views.
   Source visible(Row row, Policy.Command command) {
-    Rows rows = policies.visible(empty ? row.rows().filter(binding.rex().makeLiteral(false)) : row.rows(), command);
+    Rows rows =
+        policies.visible(
+            empty ? row.rows().filter(binding.rex().makeLiteral(false)) : row.rows(), command);
     for (int i = 0; i < views.size(); i++) {
       RexNode condition = views.get(i).condition(row.views().get(i));
       rows = condition == null ? rows : rows.filter(condition);

@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -116,7 +116,14 @@ final class MergeBinder {
     List<BoundStatement.Step> steps = new ArrayList<>();
     steps.add(
         new BoundStatement.Step(
-            name, new BoundStatement.Select(rows), new BoundStatement.Once(width, table.isPartitioned() ? PartitionTree.identity(table, PartitionTree.leaves(binding.context().catalog(), table)) : keys)));
+            name,
+            new BoundStatement.Select(rows),
+            new BoundStatement.Once(
+                width,
+                table.isPartitioned()
+                    ? PartitionTree.identity(
+                        table, PartitionTree.leaves(binding.context().catalog(), table))
+                    : keys)));
     List<BoundStatement> changes = changes(name, rows.columns(), width);
     BoundStatement last = changes.removeLast();
     changes.forEach(it -> steps.add(new BoundStatement.Step(name + "." + steps.size(), it, null)));

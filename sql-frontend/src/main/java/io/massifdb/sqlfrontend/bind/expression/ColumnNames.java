@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.descriptor.Partitioning;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -229,7 +229,12 @@ public final class ColumnNames {
       // Nobody can be granted a system column alone.
       relation.access().reads(table, 0);
     }
-if (table != null && table.isPartitioned()) { return entry.columns().get(table.publicColumns().indexOf(table.column(Partitioning.TABLE_OID).orElseThrow())).read(position); }
+    if (table != null && table.isPartitioned()) {
+      return entry
+          .columns()
+          .get(table.publicColumns().indexOf(table.column(Partitioning.TABLE_OID).orElseThrow()))
+          .read(position);
+    }
     // Calcite's rules compute with literals and casts of them, and know nothing of our types.
     RexNode oid =
         binding.call(

@@ -43,7 +43,8 @@ public final class ResultColumns {
           entry("pg_logical_slot_get_binary_changes", "lsn pg_lsn, xid xid, data bytea"),
           entry("pg_logical_slot_get_changes", "lsn pg_lsn, xid xid, data text"),
           entry("pg_partition_ancestors", "relid regclass"),
-entry("pg_partition_tree", "relid regclass, parentrelid regclass, isleaf bool, level int4"),
+          entry(
+              "pg_partition_tree", "relid regclass, parentrelid regclass, isleaf bool, level int4"),
           entry("aclexplode", "grantor oid, grantee oid, privilege_type text, is_grantable bool"),
           entry("each", "key text, value text"),
           entry("pgp_armor_headers", "key text, value text"),

@@ -82,8 +82,10 @@ public final class Relations {
     }
     Rows rows = scope.rows(table.isView() ? view(table, lock) : scan(table, found.schema(), lock));
     rows = visible(table, found.schema(), rows, lock != null);
-    if (item.only() && table.isPartitioned()) { rows = rows.filter(binding.rex().makeLiteral(false)); }
-RangeEntry.Stored source =
+    if (item.only() && table.isPartitioned()) {
+      rows = rows.filter(binding.rex().makeLiteral(false));
+    }
+    RangeEntry.Stored source =
         new RangeEntry.Stored(table.id(), found.schema(), table, scope.access());
     return Source.of(rows, RangeEntry.of(name, item, rows.columns(), source).namedBy(item), scope);
   }

@@ -1,25 +1,21 @@
 package io.massifdb.sqlfrontend.system.function;
 
-import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
-import io.massifdb.sqlfrontend.system.partition.PartitionTexts;
-import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.search.Configuration;
-import io.massifdb.catalog.extension.DefinedConfiguration;
-import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
-import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
+import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
@@ -34,6 +30,10 @@ import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
+import io.massifdb.sqlfrontend.system.partition.PartitionTexts;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgClass;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicy;
@@ -106,8 +106,11 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
       case "pg_get_publication_tables" -> PublicationCatalog.tablesOf(text(arguments, 0), database);
       case "pg_partition_tree" -> PartitionCatalog.tree(oid(arguments, 0), database);
-case "pg_partition_ancestors" -> Each.map(PartitionCatalog.ancestors(oid(arguments, 0), database), it -> new RecordValue(List.of(SqlType.of(TypeKind.REGCLASS)), List.of(it)));
-case "pg_get_keywords" -> CatalogSets.keywords();
+      case "pg_partition_ancestors" ->
+          Each.map(
+              PartitionCatalog.ancestors(oid(arguments, 0), database),
+              it -> new RecordValue(List.of(SqlType.of(TypeKind.REGCLASS)), List.of(it)));
+      case "pg_get_keywords" -> CatalogSets.keywords();
       case "pg_stat_statements" -> StatisticsFunctions.statements(flag(arguments, 0), database);
       case "pg_options_to_table" ->
           CatalogSets.options((ArrayValue) requireNonNull(arguments.getFirst()));
@@ -142,13 +145,11 @@ case "pg_get_keywords" -> CatalogSets.keywords();
               .map(it -> it.oid())
               .orElse(null);
       case "pg_get_partkeydef" -> PartitionTexts.key(oid(arguments, 0), database);
-case "pg_get_partition_constraintdef" -> PartitionTexts.constraint(oid(arguments, 0), database);
-case "pg_get_ruledef" -> rule(oid(arguments, 0));
+      case "pg_get_partition_constraintdef" ->
+          PartitionTexts.constraint(oid(arguments, 0), database);
+      case "pg_get_ruledef" -> rule(oid(arguments, 0));
       // Their objects do not exist here, so that every oid is an unknown one.
-      case "pg_get_functiondef",
-          "pg_get_function_sqlbody",
-          
-          "pg_get_statisticsobjdef_columns" ->
+      case "pg_get_functiondef", "pg_get_function_sqlbody", "pg_get_statisticsobjdef_columns" ->
           null;
       default -> throw unsupported(function);
     };
@@ -160,8 +161,11 @@ case "pg_get_ruledef" -> rule(oid(arguments, 0));
           description(oid(arguments, 0), 0, arguments.size() > 1 ? text(arguments, 1) : "");
       case "col_description" -> description(oid(arguments, 0), (int) oid(arguments, 1), "pg_class");
       case "shobj_description" -> null;
-      case "pg_partition_root" -> PartitionCatalog.ancestors(oid(arguments, 0), database).reversed().stream().findFirst().orElse(null);
-case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), database);
+      case "pg_partition_root" ->
+          PartitionCatalog.ancestors(oid(arguments, 0), database).reversed().stream()
+              .findFirst()
+              .orElse(null);
+      case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), database);
       case "pg_relation_size" ->
           sizes.fork(oid(arguments, 0), arguments.size() > 1 ? text(arguments, 1) : "main");
       case "pg_table_size" -> sizes.relation(oid(arguments, 0));
@@ -269,7 +273,9 @@ case "acldefault" -> AclItems.defaults(text(arguments, 0), oid(arguments, 1), da
   }
 
   private @Nullable String expressions(String tree, boolean pretty) {
-if (PartitionTexts.isBound(tree)) { return PartitionTexts.bound(tree, database); }
+    if (PartitionTexts.isBound(tree)) {
+      return PartitionTexts.bound(tree, database);
+    }
     List<String> texts =
         NodeTrees.definitions(tree, database).stream()
             .map(it -> definitions.expression(it, pretty))

@@ -1,33 +1,33 @@
 package io.massifdb.sqlfrontend.system.partition;
 
-import org.jspecify.annotations.Nullable;
-import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.value.RecordValue;
-import java.util.List;
-import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.NodeTrees;
+import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
 import java.util.ArrayList;
 import java.util.Arrays;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.system.NodeTrees;
-import io.massifdb.catalog.dependency.Definition;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.sqlfrontend.system.TypeCatalog;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.sqlfrontend.system.SystemTable;
-import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// `pg_inherits` and `pg_partitioned_table`, and the functions that walk trees of partitions. A
 /// partitioned index is the root of such a tree too.
@@ -37,7 +37,9 @@ public final class PartitionCatalog {
   private PartitionCatalog() {}
 
   public static List<SystemTable> tables() {
-    return List.of(table("pg_inherits", PartitionCatalog::inherits), table("pg_partitioned_table", PartitionCatalog::partitioned));
+    return List.of(
+        table("pg_inherits", PartitionCatalog::inherits),
+        table("pg_partitioned_table", PartitionCatalog::partitioned));
   }
 
   private static SystemTable table(String name, BiConsumer<RowSet, DatabaseView> filler) {
@@ -52,7 +54,10 @@ public final class PartitionCatalog {
   private static void inherits(RowSet rows, DatabaseView database) {
     for (RelationView relation : database.relations()) {
       if (parent(relation) != 0) {
-        rows.add().set("inhrelid", relation.oid()).set("inhparent", parent(relation)).set("inhseqno", 1);
+        rows.add()
+            .set("inhrelid", relation.oid())
+            .set("inhparent", parent(relation))
+            .set("inhseqno", 1);
       }
     }
   }
@@ -61,21 +66,44 @@ public final class PartitionCatalog {
     for (TableDescriptor table : Each.filter(database.tables(), TableDescriptor::isPartitioned)) {
       PartitionScheme scheme = PartitionScheme.of(table);
       List<ColumnDescriptor> key = Each.map(table.partitioning().keyColumnIds(), table::column);
-      List<String> expressions = key.stream().filter(ColumnDescriptor::hidden).map(it -> NodeTrees.of(Definition.of(table, it.id()))).toList();
+      List<String> expressions =
+          key.stream()
+              .filter(ColumnDescriptor::hidden)
+              .map(it -> NodeTrees.of(Definition.of(table, it.id())))
+              .toList();
       rows.add()
           .set("partrelid", table.id())
           .set("partstrat", scheme.strategy().name().substring(0, 1).toLowerCase(Locale.ROOT))
           .set("partnatts", key.size())
-          .set("partdefid", scheme.defaultPartition() == PartitionScheme.NONE ? 0 : scheme.partitions().get(scheme.defaultPartition()).tableId())
-          .set("partattrs", vector(SqlType.INT2, key, it -> it.hidden() ? 0 : table.columnNumber(it.id())))
+          .set(
+              "partdefid",
+              scheme.defaultPartition() == PartitionScheme.NONE
+                  ? 0
+                  : scheme.partitions().get(scheme.defaultPartition()).tableId())
+          .set(
+              "partattrs",
+              vector(SqlType.INT2, key, it -> it.hidden() ? 0 : table.columnNumber(it.id())))
           .set("partclass", vector(SqlType.OID, key, it -> TypeCatalog.operatorClass(it.type())))
-          .set("partcollation", vector(SqlType.OID, key, it -> database.collations().oid(it.type(), TypeCatalog.of(it.type()).collation())))
-          .set("partexprs", expressions.isEmpty() ? null : "(" + String.join(" ", expressions) + ")");
+          .set(
+              "partcollation",
+              vector(
+                  SqlType.OID,
+                  key,
+                  it ->
+                      database.collations().oid(it.type(), TypeCatalog.of(it.type()).collation())))
+          .set(
+              "partexprs",
+              expressions.isEmpty() ? null : "(" + String.join(" ", expressions) + ")");
     }
   }
 
-  private static ArrayValue vector(SqlType element, List<ColumnDescriptor> key, ToLongFunction<ColumnDescriptor> value) {
-    return new ArrayValue(element, key.stream().<Object>map(value::applyAsLong).toList(), List.of(key.size()), List.of(0));
+  private static ArrayValue vector(
+      SqlType element, List<ColumnDescriptor> key, ToLongFunction<ColumnDescriptor> value) {
+    return new ArrayValue(
+        element,
+        key.stream().<Object>map(value::applyAsLong).toList(),
+        List.of(key.size()),
+        List.of(0));
   }
 
   /// The oid of the table or index that the relation is a partition of; 0 for none.
@@ -84,7 +112,9 @@ public final class PartitionCatalog {
       return 0;
     }
     IndexDescriptor index = relation.index();
-    return index == null ? table.partitioning().parentId() : PartitionTree.parentIndex(table, index);
+    return index == null
+        ? table.partitioning().parentId()
+        : PartitionTree.parentIndex(table, index);
   }
 
   public static boolean isPartitioned(RelationView relation) {
@@ -98,7 +128,9 @@ public final class PartitionCatalog {
       row.set("relpartbound", PartitionTexts.boundTree(relation.oid()));
     }
     if (relation.descriptor() instanceof TableDescriptor table && table.isPartitioned()) {
-      row.set("relkind", relation.index() == null ? "p" : "I").set("relfilenode", 0).set("relhassubclass", !table.partitioning().partitions().isEmpty());
+      row.set("relkind", relation.index() == null ? "p" : "I")
+          .set("relfilenode", 0)
+          .set("relhassubclass", !table.partitioning().partitions().isEmpty());
       if (relation.index() == null) {
         row.set("relam", 0);
       }
@@ -108,34 +140,51 @@ public final class PartitionCatalog {
   /// Of a table, or of all its leaves; -1 unless one of them was analyzed.
   public static double estimatedRows(long oid, DatabaseView database) {
     TableDescriptor table = database.table(oid).filter(TableDescriptor::isPartitioned).orElse(null);
-    return table == null ? database.state().estimatedRows(oid)
-      : PartitionTree.leaves(database.catalog(), table).stream().mapToDouble(it -> database.state().estimatedRows(it.id())).filter(it -> it >= 0).reduce(Double::sum).orElse(-1);
+    return table == null
+        ? database.state().estimatedRows(oid)
+        : PartitionTree.leaves(database.catalog(), table).stream()
+            .mapToDouble(it -> database.state().estimatedRows(it.id()))
+            .filter(it -> it >= 0)
+            .reduce(Double::sum)
+            .orElse(-1);
   }
 
   /// The relation, then its ancestors; none if it belongs to no tree.
   public static List<Long> ancestors(long oid, DatabaseView database) {
     List<Long> found = new ArrayList<>();
-    for (Optional<RelationView> next = member(oid, database); next.isPresent(); next = member(parent(next.get()), database)) {
+    for (Optional<RelationView> next = member(oid, database);
+        next.isPresent();
+        next = member(parent(next.get()), database)) {
       found.add(next.get().oid());
     }
     return found;
   }
 
   private static Optional<RelationView> member(long oid, DatabaseView database) {
-    return oid == 0 ? Optional.empty() : database.relation(oid).filter(it -> isPartitioned(it) || parent(it) != 0);
+    return oid == 0
+        ? Optional.empty()
+        : database.relation(oid).filter(it -> isPartitioned(it) || parent(it) != 0);
   }
 
   /// `pg_partition_tree`.
   public static List<RecordValue> tree(long oid, DatabaseView database) {
-    Map<Long, List<RelationView>> children = database.relations().stream().collect(Collectors.groupingBy(PartitionCatalog::parent));
+    Map<Long, List<RelationView>> children =
+        database.relations().stream().collect(Collectors.groupingBy(PartitionCatalog::parent));
     List<RecordValue> rows = new ArrayList<>();
     List<RelationView> level = member(oid, database).stream().toList();
     for (long depth = 0; !level.isEmpty(); depth++) {
       for (RelationView relation : level) {
         Long parent = parent(relation) == 0 ? null : parent(relation);
-        rows.add(new RecordValue(List.of(REGCLASS, REGCLASS, SqlType.BOOLEAN, SqlType.INT4), Arrays.<@Nullable Object>asList(relation.oid(), parent, !isPartitioned(relation), depth)));
+        rows.add(
+            new RecordValue(
+                List.of(REGCLASS, REGCLASS, SqlType.BOOLEAN, SqlType.INT4),
+                Arrays.<@Nullable Object>asList(
+                    relation.oid(), parent, !isPartitioned(relation), depth)));
       }
-      level = level.stream().flatMap(it -> children.getOrDefault(it.oid(), List.of()).stream()).toList();
+      level =
+          level.stream()
+              .flatMap(it -> children.getOrDefault(it.oid(), List.of()).stream())
+              .toList();
     }
     return rows;
   }

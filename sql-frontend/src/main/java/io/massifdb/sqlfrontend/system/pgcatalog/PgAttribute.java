@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.value.ArrayValue;
@@ -11,6 +10,7 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_attribute`: the columns of every relation.
@@ -65,7 +65,7 @@ public final class PgAttribute extends ListedTable {
   private static void add(
       RowSet rows, RelationView relation, Attribute attribute, DatabaseView database) {
     TypeCatalog.PgType type = TypeCatalog.of(attribute.type());
-boolean inherited = relation.index() == null && PartitionCatalog.parent(relation) != 0;
+    boolean inherited = relation.index() == null && PartitionCatalog.parent(relation) != 0;
     rows.add()
         .set("attrelid", relation.oid())
         .set("attname", attribute.name())
@@ -82,7 +82,9 @@ boolean inherited = relation.index() == null && PartitionCatalog.parent(relation
         .set("attnotnull", attribute.required())
         .set("atthasdef", attribute.value() != null)
         .set("attidentity", attribute.identity())
-        .set("attgenerated", attribute.isGenerated() ? "s" : "").set("attislocal", !inherited).set("attinhcount", inherited ? 1 : 0)
+        .set("attgenerated", attribute.isGenerated() ? "s" : "")
+        .set("attislocal", !inherited)
+        .set("attinhcount", inherited ? 1 : 0)
         .set(
             "attcollation",
             database.collations().oid(attribute.type(), collation(relation, attribute, type)))

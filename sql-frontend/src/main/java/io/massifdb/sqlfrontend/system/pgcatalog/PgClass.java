@@ -1,13 +1,12 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -19,6 +18,7 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -71,7 +71,7 @@ public final class PgClass extends ListedTable {
                       ? "d"
                       : "n");
       row.set("relacl", acl(relation, database));
-PartitionCatalog.describe(row, relation);
+      PartitionCatalog.describe(row, relation);
       if (index != null) {
         row.set("reloptions", AccessMethods.options(index));
       }
@@ -140,12 +140,16 @@ PartitionCatalog.describe(row, relation);
   /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that
   /// have some.
   static boolean hasTriggers(TableDescriptor table, DatabaseView database) {
-    return !table.triggers().list().isEmpty() || PartitionTree.lineage(database.catalog(), table).stream().anyMatch(it -> !it.foreignKeys().isEmpty() || !database.catalog().referencing(it.id()).isEmpty());
+    return !table.triggers().list().isEmpty()
+        || PartitionTree.lineage(database.catalog(), table).stream()
+            .anyMatch(it ->
+                !it.foreignKeys().isEmpty() || !database.catalog().referencing(it.id()).isEmpty());
   }
 
   private static double rowCount(RelationView relation, DatabaseView database) {
     return switch (relation.kind()) {
-      case TABLE -> relation.isSystem() ? -1 : PartitionCatalog.estimatedRows(relation.oid(), database);
+      case TABLE ->
+          relation.isSystem() ? -1 : PartitionCatalog.estimatedRows(relation.oid(), database);
       case MATERIALIZED_VIEW -> database.state().estimatedRows(relation.oid());
       case SEQUENCE -> 1;
       case VIEW, COMPOSITE_TYPE -> -1;

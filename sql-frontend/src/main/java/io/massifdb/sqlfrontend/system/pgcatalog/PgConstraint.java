@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.ConstraintView;
@@ -53,7 +53,8 @@ public final class PgConstraint extends ListedTable {
   }
 
   private static void add(RowSet rows, ConstraintView constraint, DatabaseView database) {
-boolean inherited = PartitionTree.isInherited(database.catalog(), constraint.table(), constraint.name());
+    boolean inherited =
+        PartitionTree.isInherited(database.catalog(), constraint.table(), constraint.name());
     RowSet.Row row =
         rows.add()
             .set("oid", constraint.oid())
@@ -62,7 +63,9 @@ boolean inherited = PartitionTree.isInherited(database.catalog(), constraint.tab
             .set("convalidated", isValidated(constraint))
             .set("condeferrable", constraint.timing().isDeferrable())
             .set("condeferred", constraint.timing() == ForeignKey.Timing.INITIALLY_DEFERRED)
-            .set("conrelid", constraint.table().id()).set("conislocal", !inherited).set("coninhcount", inherited ? 1 : 0)
+            .set("conrelid", constraint.table().id())
+            .set("conislocal", !inherited)
+            .set("coninhcount", inherited ? 1 : 0)
             .set("connoinherit", !(constraint instanceof Check))
             .set("confupdtype", " ")
             .set("confdeltype", " ")
@@ -71,7 +74,8 @@ boolean inherited = PartitionTree.isInherited(database.catalog(), constraint.tab
     switch (constraint) {
       case KeyConstraint key ->
           row.set("contype", key.key().isPrimary() ? "p" : key.key().index().excludes() ? "x" : "u")
-              .set("conindid", key.key().index().oid()).set("conparentid", PartitionTree.parentIndex(key.table(), key.key().index()));
+              .set("conindid", key.key().index().oid())
+              .set("conparentid", PartitionTree.parentIndex(key.table(), key.key().index()));
       case Check check -> row.set("contype", "c").set("conbin", NodeTrees.of(check.condition()));
       case Reference reference -> reference(row, reference.foreignKey(), database);
     }

@@ -96,7 +96,8 @@ public final class PgDepend extends ListedTable {
       case CHECK, DOMAIN_CHECK ->
           addReferences(
               rows, PgConstraint.OID, SyntheticOids.of(owner, number), definition, database);
-      case TRIGGER -> addReferences(rows, PgTrigger.OID, definition.trigger().oid(), definition, database);
+      case TRIGGER ->
+          addReferences(rows, PgTrigger.OID, definition.trigger().oid(), definition, database);
       case PARAMETER_DEFAULT, ROUTINE -> {}
       case POLICY_USING, POLICY_CHECK -> {
         add(rows, PgPolicy.OID, definition.policy().id(), PgClass.OID, owner, 0, "a");

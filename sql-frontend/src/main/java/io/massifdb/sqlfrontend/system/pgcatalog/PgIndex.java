@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AccessMethods;
@@ -66,7 +66,9 @@ public final class PgIndex extends ListedTable {
         .set(
             "indisreplident",
             found.table().properties().replication().indexName().equals(found.index().name()))
-        .set("indisvalid", ready && PartitionTree.isComplete(database.catalog(), found.table(), found.index()))
+        .set(
+            "indisvalid",
+            ready && PartitionTree.isComplete(database.catalog(), found.table(), found.index()))
         .set("indisready", found.index().state().isWritten())
         .set("indislive", true)
         .set("indkey", vector(SqlType.INT2, numbers))

@@ -1,11 +1,10 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
-import io.massifdb.catalog.partition.PartitionTree;
-import org.jspecify.annotations.Nullable;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -14,6 +13,7 @@ import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_trigger`: the triggers that users made. Foreign keys have none here.
 public final class PgTrigger extends ListedTable {
@@ -27,16 +27,22 @@ public final class PgTrigger extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     for (TableDescriptor table : database.tables()) {
       TableDescriptor parent = PartitionTree.parent(database.catalog(), table);
-table.triggers().list().forEach(trigger -> add(rows, table, trigger, parent));
+      table.triggers().list().forEach(trigger -> add(rows, table, trigger, parent));
     }
   }
 
-  private static void add(RowSet rows, TableDescriptor table, Trigger trigger, @Nullable TableDescriptor parent) {
+  private static void add(
+      RowSet rows, TableDescriptor table, Trigger trigger, @Nullable TableDescriptor parent) {
     Trigger.Constraint constraint = trigger.constraint();
     List<String> arguments = trigger.action().arguments();
     rows.add()
         .set("oid", trigger.oid())
-        .set("tgrelid", table.id()).set("tgparentid", parent == null ? 0 : PartitionTree.original(parent, trigger).map(Trigger::oid).orElse(0L))
+        .set("tgrelid", table.id())
+        .set(
+            "tgparentid",
+            parent == null
+                ? 0
+                : PartitionTree.original(parent, trigger).map(Trigger::oid).orElse(0L))
         .set("tgname", trigger.name())
         .set("tgfoid", trigger.action().functionOid())
         .set("tgtype", type(trigger))

@@ -71,7 +71,8 @@ public final class PublicationCatalog {
             .set("oid", publication.id())
             .set("pubname", publication.name())
             .set("pubowner", database.roleOid(publication.owner()))
-            .set("puballtables", publication.allTables()).set("pubviaroot", publication.viaRoot());
+            .set("puballtables", publication.allTables())
+            .set("pubviaroot", publication.viaRoot());
     publication.actions().forEach(it -> row.set("pub" + it.name().toLowerCase(Locale.ROOT), true));
   }
 
