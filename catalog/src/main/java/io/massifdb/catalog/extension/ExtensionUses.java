@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-/// Finds what needs an extension or a text search configuration.
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.SqlType;
@@ -17,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
+/// Finds what needs an extension or a text search configuration.
 public final class ExtensionUses {
   private ExtensionUses() {}
 

@@ -4,10 +4,10 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import java.util.List;
 import java.util.function.UnaryOperator;
-/// The extensions and the text search configurations of a database.
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// The extensions and the text search configurations of a database.
 public record Installations(
     List<InstalledExtension> extensions, List<DefinedConfiguration> configurations) {
   public static final Installations NONE = new Installations(List.of(), List.of());

@@ -1,8 +1,6 @@
 package io.massifdb.ddl.extension;
 
 import static java.util.Objects.requireNonNull;
-/// CREATE, ALTER, DROP and COMMENT ON EXTENSION. All are trusted, in PostgreSQL's term: whoever may
-/// create in the database may install one. It then belongs to the database's owner.
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.SystemSchemas;
@@ -23,6 +21,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
+/// CREATE, ALTER, DROP and COMMENT ON EXTENSION. All are trusted, in PostgreSQL's term: whoever may
+/// create in the database may install one. It then belongs to the database's owner.
 public final class Extensions {
   private Extensions() {}
 

@@ -1,13 +1,13 @@
 package io.massifdb.expression.crypto;
 
 import io.massifdb.expression.SqlException;
-/// The options of the `pgp_` functions, as OpenPGP's numbers.
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+/// The options of the `pgp_` functions, as OpenPGP's numbers.
 record PgpOptions(Map<String, String> given) {
   private static final Pattern OPTION =
       Pattern.compile(

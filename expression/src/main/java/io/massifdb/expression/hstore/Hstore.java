@@ -1,7 +1,6 @@
 package io.massifdb.expression.hstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// Keys with values that may be NULL. The datum is PostgreSQL's binary form in UTF-8.
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -18,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
+/// Keys with values that may be NULL. The datum is PostgreSQL's binary form in UTF-8.
 final class Hstore {
   /// PostgreSQL's order: short keys first.
   private static final Comparator<String> ORDER =

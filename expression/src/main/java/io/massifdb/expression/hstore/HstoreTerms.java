@@ -1,7 +1,6 @@
 package io.massifdb.expression.hstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// Indexes an `hstore` by its pairs: a term is the key, a zero byte, and the value behind a mark.
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -16,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
+/// Indexes an `hstore` by its pairs: a term is the key, a zero byte, and the value behind a mark.
 public final class HstoreTerms implements TermScheme {
   private HstoreTerms() {}
 

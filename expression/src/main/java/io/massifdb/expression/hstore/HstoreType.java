@@ -11,7 +11,6 @@ import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-/// The text and binary forms of `hstore`, and its casts.
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -20,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
+/// The text and binary forms of `hstore`, and its casts.
 public final class HstoreType implements DataType {
   private static final String QUOTED = "\"((?:[^\"\\\\]++|\\\\.)*+)\"";
   private static final Pattern PAIR =

@@ -3,12 +3,12 @@ package io.massifdb.expression.ltree;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-/// An `ltxtquery`: a condition on the labels of a path, wherever they stand.
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 
+/// An `ltxtquery`: a condition on the labels of a path, wherever they stand.
 sealed interface LabelQuery {
   record Word(LabelPattern pattern) implements LabelQuery {}
 

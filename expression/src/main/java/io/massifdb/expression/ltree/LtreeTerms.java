@@ -1,8 +1,6 @@
 package io.massifdb.expression.ltree;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// Indexes paths by two kinds of terms: `p` and the labels, each with a dot behind it, so that a
-/// subtree is a prefix; and `l` and one label.
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+/// Indexes paths by two kinds of terms: `p` and the labels, each with a dot behind it, so that a
+/// subtree is a prefix; and `l` and one label.
 public final class LtreeTerms implements TermScheme {
   /// A path with more has too many ancestors to look each up.
   private static final int ANCESTORS_MAX = 256;

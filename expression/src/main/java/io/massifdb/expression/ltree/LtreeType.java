@@ -10,10 +10,10 @@ import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.function.UnaryOperator;
-/// The text and binary forms of `ltree`, `lquery` and `ltxtquery`.
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// The text and binary forms of `ltree`, `lquery` and `ltxtquery`.
 public final class LtreeType implements DataType {
   private static final Pattern LABEL = Pattern.compile(LabelPattern.LABEL);
   private static final int BINARY_VERSION = 1;

@@ -4,12 +4,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
-/// An `lquery`: each level takes a number of labels.
 import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// An `lquery`: each level takes a number of labels.
 record PathPattern(List<Level> levels) {
   static final int LEVELS_MAX = 65_535;
   private static final Pattern LEVEL =

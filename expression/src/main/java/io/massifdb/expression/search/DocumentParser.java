@@ -2,14 +2,14 @@ package io.massifdb.expression.search;
 
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.kvapi.admission.Work;
-/// Cuts a text into the tokens of PostgreSQL's default parser. Where several kinds fit, a host or
-/// an address goes before a file name, and that before a word or a number.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+/// Cuts a text into the tokens of PostgreSQL's default parser. Where several kinds fit, a host or
+/// an address goes before a file name, and that before a word or a number.
 final class DocumentParser {
   record Token(TokenKind kind, String text) {}
 

@@ -1,8 +1,6 @@
 package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// `ts_headline`: chooses the stretches of a document that show the query best, and marks the
-/// query's words in them.
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.memory.Headroom;
@@ -16,6 +14,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+/// `ts_headline`: chooses the stretches of a document that show the query best, and marks the
+/// query's words in them.
 final class Headline {
   /// @param hit whether the query has its lexeme
   private record Piece(TokenKind kind, String text, String lexeme, int place, boolean hit) {

@@ -8,10 +8,10 @@ import io.massifdb.expression.type.SqlType;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-/// The last argument of `ts_headline`.
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// The last argument of `ts_headline`.
 record HeadlineOptions(
     String start,
     String stop,

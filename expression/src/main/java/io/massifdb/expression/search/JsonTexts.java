@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-/// The texts in a JSON document, for searching and for headlines.
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+/// The texts in a JSON document, for searching and for headlines.
 final class JsonTexts {
   private static final Set<String> KINDS = Set.of("string", "numeric", "boolean", "key", "all");
   private static final Pattern TOKEN =

@@ -1,7 +1,6 @@
 package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// What the text forms of vectors and queries share: words, bare or in quotes.
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -9,6 +8,7 @@ import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.text.TextEncoding;
 
+/// What the text forms of vectors and queries share: words, bare or in quotes.
 final class LexemeScanner {
   final String text;
   private final String type;

@@ -1,8 +1,6 @@
 package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// Indexes a `tsvector` by its lexemes. Weights, positions and negations are left to the test of
-/// the row.
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -14,6 +12,8 @@ import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import java.util.function.Consumer;
 
+/// Indexes a `tsvector` by its lexemes. Weights, positions and negations are left to the test of
+/// the row.
 public final class LexemeTerms implements TermScheme {
   private LexemeTerms() {}
 

@@ -1,8 +1,6 @@
 package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// A query as a tree. The datum's bytes compare as PostgreSQL compares queries, except that weights
-/// and prefix marks, which come last, tell queries apart.
 
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.codec.ByteWriter;
@@ -13,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
+/// A query as a tree. The datum's bytes compare as PostgreSQL compares queries, except that weights
+/// and prefix marks, which come last, tell queries apart.
 @SuppressWarnings("EnumOrdinal")
 public sealed interface TsQuery {
   TsQuery EMPTY = new Empty();

@@ -1,8 +1,6 @@
 package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// A document as its distinct lexemes, in the order of their code points. The datum's bytes compare
-/// as PostgreSQL compares vectors; `docs/formats/search.md` has their layout.
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -18,6 +16,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
+/// A document as its distinct lexemes, in the order of their code points. The datum's bytes compare
+/// as PostgreSQL compares vectors; `docs/formats/search.md` has their layout.
 public record TsVector(List<Lexeme> lexemes) {
   static final int POSITION_MAX = 16_383;
   static final int POSITIONS_MAX = 256;

@@ -2,12 +2,12 @@ package io.massifdb.expression.trigram;
 
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.inverted.TermQuery;
-/// Finds the pieces of text that every match of a regular expression has. It passes over what it
-/// does not understand, which only makes the query wider.
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+/// Finds the pieces of text that every match of a regular expression has. It passes over what it
+/// does not understand, which only makes the query wider.
 final class RegexLiterals {
   /// Options, constraints, named classes and escapes with arguments.
   private static final Pattern UNCOMMON =

@@ -140,7 +140,7 @@ final class LeafWrites {
       String refusal =
           duties.mayChangeRows()
               ? "moving row to another partition during a BEFORE FOR EACH ROW trigger is not"
-                    + " supported"
+                  + " supported"
               : "invalid ON UPDATE specification";
       checks.addAll(RowChecks.ofPartition(table, layout, refusal, CheckKind.ROUTED, queries));
     }

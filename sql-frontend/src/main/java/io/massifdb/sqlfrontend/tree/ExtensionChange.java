@@ -3,9 +3,9 @@ package io.massifdb.sqlfrontend.tree;
 import io.massifdb.expression.extension.Extension;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
-/// What CREATE, ALTER and DROP say of extensions and of text search configurations.
 import org.jspecify.annotations.Nullable;
 
+/// What CREATE, ALTER and DROP say of extensions and of text search configurations.
 public sealed interface ExtensionChange {
 
   /// The command tag.
