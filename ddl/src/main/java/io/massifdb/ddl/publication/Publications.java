@@ -115,16 +115,16 @@ public final class Publications {
   private static Publication withOptions(Publication publication, Map<String, String> options) {
     Publication result = publication;
     for (Map.Entry<String, String> option : options.entrySet()) {
-      switch (option.getKey()) {
-        case "publish" -> result = result.withActions(actions(option.getValue()));
-
-        case "publish_via_partition_root" ->
-            result = result.withViaRoot(isTrue(option.getKey(), option.getValue()));
-        default ->
-            throw new SqlException(
-                SqlState.SYNTAX_ERROR,
-                "unrecognized publication parameter: \"" + option.getKey() + "\"");
-      }
+      result =
+          switch (option.getKey()) {
+            case "publish" -> result.withActions(actions(option.getValue()));
+            case "publish_via_partition_root" ->
+                result.withViaRoot(isTrue(option.getKey(), option.getValue()));
+            default ->
+                throw new SqlException(
+                    SqlState.SYNTAX_ERROR,
+                    "unrecognized publication parameter: \"" + option.getKey() + "\"");
+          };
     }
     return result;
   }

@@ -114,7 +114,7 @@ public final class PartitionHash {
     int fractionDigits = Math.ceilDiv(bare.scale(), 4);
     String decimals = bare.scaleByPowerOfTen(4 * fractionDigits).toBigIntegerExact().toString();
     int count = Math.ceilDiv(decimals.length(), 4);
-    ByteBuffer digits = buffer(2 * count);
+    ByteBuffer digits = ByteBuffer.allocate(2 * count).order(ByteOrder.LITTLE_ENDIAN);
     for (int end = decimals.length() - 4 * (count - 1); end <= decimals.length(); end += 4) {
       digits.putShort(Short.parseShort(decimals.substring(Math.max(0, end - 4), end)));
     }

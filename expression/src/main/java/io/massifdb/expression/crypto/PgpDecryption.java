@@ -12,10 +12,12 @@ import org.bouncycastle.openpgp.PGPCompressedData;
 import org.bouncycastle.openpgp.PGPEncryptedData;
 import org.bouncycastle.openpgp.PGPEncryptedDataList;
 import org.bouncycastle.openpgp.PGPException;
+import org.bouncycastle.openpgp.PGPKeyPair;
 import org.bouncycastle.openpgp.PGPKeyRing;
 import org.bouncycastle.openpgp.PGPLiteralData;
 import org.bouncycastle.openpgp.PGPPBEEncryptedData;
 import org.bouncycastle.openpgp.PGPPrivateKey;
+import org.bouncycastle.openpgp.PGPPublicKey;
 import org.bouncycastle.openpgp.PGPPublicKeyEncryptedData;
 import org.bouncycastle.openpgp.PGPSecretKeyRing;
 import org.bouncycastle.openpgp.bc.BcPGPObjectFactory;
@@ -77,11 +79,12 @@ final class PgpDecryption {
           .getDataStream(new BcPBEDataDecryptorFactory(password, digests));
     }
     PGPSecretKeyRing ring = new BcPGPSecretKeyRing(secretKey);
+    PGPPublicKey subkey = PgpEncryption.subkey(ring.getPublicKeys());
     PGPPrivateKey key =
-        ring.getSecretKey(PgpEncryption.subkey(ring.getPublicKeys()).getKeyID())
+        ring.getSecretKey(subkey.getKeyID())
             .extractPrivateKey(new BcPBESecretKeyDecryptorBuilder(digests).build(password));
     return ((PGPPublicKeyEncryptedData) data)
-        .getDataStream(new BcPublicKeyDataDecryptorFactory(key));
+        .getDataStream(new BcPublicKeyDataDecryptorFactory(new PGPKeyPair(subkey, key)));
   }
 
   /// A small message may unpack to any size.

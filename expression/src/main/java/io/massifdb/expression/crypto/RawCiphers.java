@@ -33,7 +33,7 @@ final class RawCiphers {
           case "3des" -> new SecretKeySpec(Arrays.copyOf(key, 24), "DESede");
           default ->
               new SecretKeySpec(
-                  Arrays.copyOf(key, Math.clamp((key.length + 7) / 8 * 8, 16, 32)), "AES");
+                  Arrays.copyOf(key, Math.clamp((key.length + 7) / 8 * 8L, 16, 32)), "AES");
         };
     boolean chained = !"ecb".equals(parts.group(2));
     try {

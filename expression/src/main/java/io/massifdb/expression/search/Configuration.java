@@ -76,7 +76,7 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
   TsQuery query(Term written, Operator operator) {
     List<String> lexemes = new ArrayList<>();
     lexemes(written.word(), lexemes::add);
-    TsQuery query = TsQuery.EMPTY;
+    TsQuery query = new TsQuery.Empty();
     int distance = 0;
     for (String lexeme : lexemes) {
       distance = operator == Operator.PHRASE ? Math.min(distance + 1, TsQuery.DISTANCE_MAX) : 0;

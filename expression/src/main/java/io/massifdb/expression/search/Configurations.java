@@ -74,7 +74,7 @@ public final class Configurations {
           .getConstructor()
           .newInstance();
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError(e);
+      throw new LinkageError(e.getMessage(), e);
     }
   }
 

@@ -27,13 +27,13 @@ final class QueryRewrites {
       return query;
     }
     if (it.operator() == Operator.NOT) {
-      return TsQuery.EMPTY;
+      return new TsQuery.Empty();
     }
     TsQuery left = indexable(it.left());
     TsQuery right = indexable(it.right());
     boolean open = left instanceof TsQuery.Empty || right instanceof TsQuery.Empty;
     return open && it.operator() == Operator.OR
-        ? TsQuery.EMPTY
+        ? new TsQuery.Empty()
         : TsQuery.join(it.operator(), left, right, it.distance());
   }
 
@@ -74,7 +74,8 @@ final class QueryRewrites {
     }
     return commutes(it)
         ? sortedOperands(it).stream()
-            .reduce(TsQuery.EMPTY, (right, left) -> TsQuery.join(it.operator(), left, right, 0))
+            .reduce(
+                new TsQuery.Empty(), (right, left) -> TsQuery.join(it.operator(), left, right, 0))
         : new Operation(it.operator(), sorted(it.left()), sorted(it.right()), it.distance());
   }
 

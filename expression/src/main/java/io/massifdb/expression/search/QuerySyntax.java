@@ -30,7 +30,7 @@ final class QuerySyntax {
   static TsQuery parse(String text, UnaryOperator<TsQuery> meaning) {
     QuerySyntax syntax = new QuerySyntax(text, meaning);
     if (syntax.in.atEndAfterBlanks()) {
-      return TsQuery.EMPTY;
+      return new TsQuery.Empty();
     }
     TsQuery query = syntax.disjunction(0);
     if (!syntax.in.atEndAfterBlanks()) {
@@ -96,7 +96,7 @@ final class QuerySyntax {
       throw new SqlException(SqlState.SYNTAX_ERROR, "no operand in tsquery: \"" + in.text + "\"");
     }
     if (accept('!')) {
-      return new Operation(Operator.NOT, TsQuery.EMPTY, operand(depth + 1), 0);
+      return new Operation(Operator.NOT, new TsQuery.Empty(), operand(depth + 1), 0);
     }
     if (accept('(')) {
       TsQuery inner = disjunction(depth + 1);
@@ -121,7 +121,7 @@ final class QuerySyntax {
   }
 
   private TsQuery web() {
-    TsQuery any = TsQuery.EMPTY;
+    TsQuery any = new TsQuery.Empty();
     TsQuery all = webOperand();
     while (!skipOperators()) {
       if (lookingAt(OR)) {
@@ -183,7 +183,7 @@ final class QuerySyntax {
     int gap = left.after() + it.distance() + right.before();
     if (noLeft && noRight) {
       int width = phrase ? gap : left.before() == right.before() ? left.before() : 0;
-      return new Trimmed(TsQuery.EMPTY, width, width);
+      return new Trimmed(new TsQuery.Empty(), width, width);
     }
     TsQuery both =
         TsQuery.join(

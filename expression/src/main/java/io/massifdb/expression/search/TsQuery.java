@@ -15,7 +15,6 @@ import java.util.List;
 /// and prefix marks, which come last, tell queries apart.
 @SuppressWarnings("EnumOrdinal")
 public sealed interface TsQuery {
-  TsQuery EMPTY = new Empty();
   int DISTANCE_MAX = 16_384;
 
   /// Matches nothing.
@@ -40,7 +39,7 @@ public sealed interface TsQuery {
     PHRASE
   }
 
-  /// NOT has [#EMPTY] on its left.
+  /// NOT has [#new Empty()] on its left.
   ///
   /// @param depth of the tree, which bounds every recursion over it
   record Operation(Operator operator, TsQuery left, TsQuery right, int distance, int depth)
@@ -65,7 +64,9 @@ public sealed interface TsQuery {
   }
 
   static TsQuery not(TsQuery operand) {
-    return operand instanceof Empty ? operand : new Operation(Operator.NOT, EMPTY, operand, 0);
+    return operand instanceof Empty
+        ? operand
+        : new Operation(Operator.NOT, new Empty(), operand, 0);
   }
 
   /// Each operator, then its right operand, then its left: PostgreSQL's order.
@@ -122,7 +123,7 @@ public sealed interface TsQuery {
   static TsQuery of(byte[] datum) {
     ByteBuffer in = ByteBuffer.wrap(datum);
     if (in.getInt() == 0) {
-      return EMPTY;
+      return new Empty();
     }
     // The marks of the terms follow the tree, whose end a first pass finds.
     var _ = read(in.position(8), ByteBuffer.allocate(datum.length));
@@ -138,7 +139,7 @@ public sealed interface TsQuery {
     }
     Operator operator = Operator.values()[3 - tag];
     TsQuery right = read(in, marks);
-    TsQuery left = operator == Operator.NOT ? EMPTY : read(in, marks);
+    TsQuery left = operator == Operator.NOT ? new Empty() : read(in, marks);
     return new Operation(operator, left, right, ~in.getShort() & 0xffff);
   }
 }

@@ -81,7 +81,7 @@ public final class TsQueryType implements DataType {
 
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
-    return (in.readInt() == 0 ? TsQuery.EMPTY : node(in, encoding, 0)).datum();
+    return (in.readInt() == 0 ? new TsQuery.Empty() : node(in, encoding, 0)).datum();
   }
 
   private static TsQuery node(ByteReader in, TextEncoding encoding, int depth) {
@@ -97,7 +97,7 @@ public final class TsQueryType implements DataType {
     Operator operator = Operator.values()[code - 1];
     int distance = operator == Operator.PHRASE ? QuerySyntax.distance(in.readShort()) : 0;
     TsQuery right = node(in, encoding, depth + 1);
-    TsQuery left = operator == Operator.NOT ? TsQuery.EMPTY : node(in, encoding, depth + 1);
+    TsQuery left = operator == Operator.NOT ? new TsQuery.Empty() : node(in, encoding, depth + 1);
     return new Operation(operator, left, right, distance);
   }
 }

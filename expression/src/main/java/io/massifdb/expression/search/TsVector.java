@@ -147,6 +147,6 @@ public record TsVector(List<Lexeme> lexemes) {
       end++;
     }
     in.position(end + 1);
-    return new String(in.array(), start, end - start, UTF_8);
+    return new String(in.array(), in.arrayOffset() + start, end - start, UTF_8);
   }
 }

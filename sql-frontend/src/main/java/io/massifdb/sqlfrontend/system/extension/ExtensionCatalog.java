@@ -41,11 +41,9 @@ public final class ExtensionCatalog {
   private static final long OPERATORS = 2617;
   private static final long DICTIONARIES = 3600;
 
-  private final DatabaseView database;
   private final Map<Extension, InstalledExtension> installed = new EnumMap<>(Extension.class);
 
   public ExtensionCatalog(DatabaseView database) {
-    this.database = database;
     names(database).installations().extensions().forEach(it -> installed.put(it.extension(), it));
     long fallback =
         database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);

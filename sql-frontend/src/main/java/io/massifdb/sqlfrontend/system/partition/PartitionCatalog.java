@@ -101,7 +101,7 @@ public final class PartitionCatalog {
       SqlType element, List<ColumnDescriptor> key, ToLongFunction<ColumnDescriptor> value) {
     return new ArrayValue(
         element,
-        key.stream().<Object>map(value::applyAsLong).toList(),
+        key.stream().<@Nullable Object>map(value::applyAsLong).toList(),
         List.of(key.size()),
         List.of(0));
   }
