@@ -39,7 +39,7 @@ public sealed interface TsQuery {
     PHRASE
   }
 
-  /// NOT has [#new Empty()] on its left.
+  /// NOT has [Empty] on its left.
   ///
   /// @param depth of the tree, which bounds every recursion over it
   record Operation(Operator operator, TsQuery left, TsQuery right, int distance, int depth)
