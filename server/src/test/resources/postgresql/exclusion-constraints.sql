@@ -1,4 +1,3 @@
--- differs: the extension cannot be created
 CREATE EXTENSION IF NOT EXISTS btree_gist;
 CREATE TABLE ex_booking (id int PRIMARY KEY, room int, during tsrange, cancelled bool DEFAULT false, EXCLUDE USING gist (room WITH =, during WITH &&) WHERE (NOT cancelled));
 INSERT INTO ex_booking VALUES (1, 1, '[2024-01-01 10:00,2024-01-01 11:00)'), (2, 1, '[2024-01-01 11:00,2024-01-01 12:00)'), (3, 2, '[2024-01-01 10:00,)');
@@ -73,5 +72,11 @@ ROLLBACK;
 INSERT INTO ex_shift VALUES (3, '[8,20)') ON CONFLICT DO NOTHING;
 SELECT * FROM ex_shift ORDER BY id;
 DROP TABLE ex_shift;
--- differs: the extension cannot be created
+CREATE TABLE later (room int, during int4range);
+ALTER TABLE later ADD EXCLUDE USING gist (room WITH =, during WITH &&);
+ALTER TABLE later ADD EXCLUDE USING gist (during WITH -|-) NOT VALID;
+SELECT conname, conexclop::regoperator[] FROM pg_constraint WHERE conrelid = 'later'::regclass;
+SELECT p, pg_index_has_property('later_room_during_excl', p), pg_index_column_has_property('later_room_during_excl', 1, p) FROM unnest('{backward_scan,bitmap_scan,orderable,asc}'::text[]) p;
+SELECT amname, pg_indexam_has_property(oid, 'can_order'), pg_indexam_has_property(oid, 'can_unique'), pg_indexam_has_property(oid, 'can_exclude') FROM pg_am WHERE amtype = 'i' ORDER BY 1;
+DROP TABLE later;
 DROP EXTENSION btree_gist;

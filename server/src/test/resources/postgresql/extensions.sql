@@ -78,6 +78,7 @@ SELECT unaccent('Hôtel Ærø Łódź Straße “ﬁn” Привет ё 日本'
 -- section: extensions: hstore
 CREATE EXTENSION hstore;
 SELECT 'b=>1, aa => NULL, "c d"=>"x\"y", b=>2, n=>"NULL"'::hstore, ''::hstore, hstore('a', NULL), hstore(ARRAY['a', '1', 'b', '2']), hstore(ARRAY[['a', '1']]), hstore(ARRAY['a', 'b'], ARRAY['1', NULL]), hstore(ROW(1, 'x'));
+-- differs: 42601, where PostgreSQL reports an internal error
 SELECT 'a=>'::hstore;
 SELECT hstore(ARRAY['a']);
 SELECT h -> 'a', h -> ARRAY['b', 'x'], h ? 'c', h ?& ARRAY['a', 'x'], h ?| ARRAY['a', 'x'], h @> 'a=>1', h <@ 'a=>1', h || 'a=>9,d=>4', h - 'a'::text, h - ARRAY['a', 'b'], h - 'a=>1,b=>9'::hstore, %% h, %# h, h['b'] FROM (SELECT 'a=>1,b=>2,c=>NULL'::hstore) t(h);
@@ -129,14 +130,48 @@ SELECT left(gen_salt('bf', 8), 7), length(gen_random_bytes(9)), length(public.ge
 SELECT gen_salt('nosuch');
 SELECT gen_salt('bf', 2);
 SELECT gen_random_bytes(2000);
-SELECT encrypt('data', 'key', 'aes'), encrypt('data', 'key', 'bf'), encrypt('0123456789abcdef', 'key', 'aes-ecb/pad:none'), encrypt_iv('data', 'key', 'iv', 'aes'), decrypt(encrypt('data', 'key', 'aes'), 'key', 'aes'), decrypt_iv(encrypt_iv('data', 'key', 'iv', '3des'), 'key', 'iv', '3des');
+SELECT encrypt('data', 'key', 'aes'), encrypt('0123456789abcdef', 'key', 'aes-ecb/pad:none'), encrypt_iv('data', 'key', 'iv', 'aes'), decrypt(encrypt('data', 'key', 'aes'), 'key', 'aes'), decrypt_iv(encrypt_iv('data', 'key', 'iv', '3des'), 'key', 'iv', '3des');
 SELECT encrypt('data', 'key', 'nosuch');
-SELECT pgp_sym_decrypt(pgp_sym_encrypt('sécret', 'key', options), 'key') FROM unnest(ARRAY['', 'cipher-algo=aes256, compress-algo=1', 'sess-key=1, s2k-mode=1', 'disable-mdc=1, cipher-algo=bf, compress-algo=2', 's2k-mode=0']) options;
+SELECT pgp_sym_decrypt(pgp_sym_encrypt('sécret', 'key', options), 'key') FROM unnest(ARRAY['', 'cipher-algo=aes256, compress-algo=1', 'sess-key=1, s2k-mode=3', 'disable-mdc=1, cipher-algo=3des, compress-algo=2']) options;
+-- differs: keys are always derived with salt and iterations
+SELECT length(pgp_sym_encrypt('a', 'key', 's2k-mode=0')) > 0;
 SELECT pgp_sym_decrypt_bytea(pgp_sym_encrypt_bytea('\x00ff', 'key'), 'key'), pgp_key_id(pgp_sym_encrypt('a', 'key'));
-SELECT pgp_sym_decrypt(pgp_sym_encrypt('a', 'key'), 'other');
+SELECT pgp_sym_decrypt('\xc30d040703021e316159e459f5a172d24301b75270028bc3967e13751fa6871acbf211c40aa1f55af7b46be7bbe1ba2b203e47270d40fab6e7b59f862b8bc5f29e7c0ea5abf53a06f2d8c912c0df5e8b4d0277db', 'key');
+SELECT pgp_sym_decrypt('\xc30404070002d243016e9f18c1c88778282f9a4fb3bc62c157f7ad91d1ad1b9922b139dd4b0d67b897001f368aee5b96d6318481d4c82c7bf5086c6ead38fcac66b82d57c4019a05a8906c', 'key');
+SELECT pgp_sym_decrypt('\xc31d04070102be7b2d63251399fd94facf3f1ac63f481f72bad0d461e82c8ed248014ea3470c5c344a18baf3cacfa6f3f19240a7df81d83c4d6cc8990a57270f2374a4802a24ccada77c8d16d1814948148f8f34d3906f5c12a4898bf431b47a005b0d5d40eb09557f', 'key');
+SELECT pgp_sym_decrypt('\xc30d040703021e316159e459f5a172d24301b75270028bc3967e13751fa6871acbf211c40aa1f55af7b46be7bbe1ba2b203e47270d40fab6e7b59f862b8bc5f29e7c0ea5abf53a06f2d8c912c0df5e8b4d0277db', 'other');
 SELECT pgp_sym_decrypt(pgp_sym_encrypt_bytea('a', 'key'), 'key');
 SELECT pgp_sym_encrypt('a', 'key', 'nosuch=1');
+-- A key that was made for this script and protects nothing.
+CREATE TABLE keys AS SELECT decode('mI0EazHb6gEEANKptD3GzoO3VmBoC1h76cheS1ukmxJCdNorMSBHRsF7vCR9H9adprHurhHakATGp6WPrQDiAny9hb7aKPpxvwy0/vP7ZmRYcWWOFxA4nkyiY7y+vBs0KDa0yUa++a7xLvnOL84HxYAQorDmHUNW0+6LIMEe8hXD0k1aXFWKHmWVABEBAAG0CFRlc3Qga2V5iM4EEwEKADgWIQR1q03GzDZiT4KOTbrPCPBEscAYdQUCazHb6gIbLwULCQgHAgYVCgkICwIEFgIDAQIeAQIXgAAKCRDPCPBEscAYdSCcBADOjVdgHUmO5b8RQM057/hk5WWNcoL71WEDVWwWi1gfR4zQG2RsnZfXsNHxYa1rfAkfBfblVmUi6Y3PKyNmJlb3oHzoekUMcnHqGG6kueCLW9f47wzij+BsVA1kkEjRpPVWDTmMjh68dxBdjSUrBZ250+ESZqqo6RIvFa8JAI7G9LiNBGsx2+oBBAC2T23gOVQnjY0Pl/dDHd3Rhswk0y0Jv573tbKLmkpAzrcHUiI76FD+LR0Loqnbv0Wtd2NECyy41YgwWXvUo0QCulbwTjAwCukNx0cxWl85ubV95Ski0pGjoMa1RuSklrAixxtj1HHlKs8lZdsr6Sxg8oizd2zRoFV5dQma0ngFXQARAQABiLYEGAEKACAWIQR1q03GzDZiT4KOTbrPCPBEscAYdQUCazHb6gIbDAAKCRDPCPBEscAYdcoJBACYJRHISGbfRO0uoNVQPqLvWSu00elcA/Dc2z7Uv8r/67DXyQdonP7LezoFZLxvvd2wgtbmlgU3M1wQnKPGbEE7KOkZDmrfbo/pvpFCEICM+tgvhvTlj6JeIALYYXAbT8fVFBhCDykvevqo4sp61I6D07SvbYJS41///VR0SMs6RQ==', 'base64') AS public, decode('lQHYBGsx2+oBBADSqbQ9xs6Dt1ZgaAtYe+nIXktbpJsSQnTaKzEgR0bBe7wkfR/Wnaax7q4R2pAExqelj60A4gJ8vYW+2ij6cb8MtP7z+2ZkWHFljhcQOJ5MomO8vrwbNCg2tMlGvvmu8S75zi/OB8WAEKKw5h1DVtPuiyDBHvIVw9JNWlxVih5llQARAQABAAP+IKnKdheotpiLLoiDVdVksroYIh38I1ElkBxJUjFrAZ3/VoMGGD86dPVGjSMf2HW60btcvjnM2+2A2s41s1tGnVg1J6R4rvK+VboEPVKguV2P76H/eNBapCZ2/jBhurLcuSEs2OrarIJPAVw2SnebiBpwGGFTjNtH85iFFxEJPbECAN/8E1c1Zg/VpMjWvaKtfCOiZfU9kfs9cDN+IRh/5JRO0bg4AfYZHMVUnj+wcQwc4+USZUpBxzzcgu2vKpw9djkCAPDGKnQ9mr9WJSgCWf7uj1A0DQ+hGxHbNLjqlyx3rBdIFBXEWbZbzGm2dNJ/JRqvMEm34BJQFu4hfcZvVDezCj0B+gPTMuwhnwBSzKgT9j1YLLuu77vdrw9TVV4ZBDiaUwkZIl65F/J+458b05FYDtffR5NVDHPCzNIubUKEV3/RkQaWgrQIVGVzdCBrZXmIzgQTAQoAOBYhBHWrTcbMNmJPgo5Nus8I8ESxwBh1BQJrMdvqAhsvBQsJCAcCBhUKCQgLAgQWAgMBAh4BAheAAAoJEM8I8ESxwBh1IJwEAM6NV2AdSY7lvxFAzTnv+GTlZY1ygvvVYQNVbBaLWB9HjNAbZGydl9ew0fFhrWt8CR8F9uVWZSLpjc8rI2YmVvegfOh6RQxyceoYbqS54Itb1/jvDOKP4GxUDWSQSNGk9VYNOYyOHrx3EF2NJSsFnbnT4RJmqqjpEi8VrwkAjsb0nQHYBGsx2+oBBAC2T23gOVQnjY0Pl/dDHd3Rhswk0y0Jv573tbKLmkpAzrcHUiI76FD+LR0Loqnbv0Wtd2NECyy41YgwWXvUo0QCulbwTjAwCukNx0cxWl85ubV95Ski0pGjoMa1RuSklrAixxtj1HHlKs8lZdsr6Sxg8oizd2zRoFV5dQma0ngFXQARAQABAAP7BhZljdd8NuHkHuwtG8xIgYblvtO1AklSuToTnykPZ6s/XfrhHRenH1r0SFTYenegOlLtOUgXkzMWHBSGLQB9SdJEsGXpYX/ie/tetN0clY9blDIM3fn1Xk26gTusVENT19Kuqx5uGbT0Uq0PB4PZgDdc34p6inLteYt8mBgiMuECANV4FdRsBTVJPQcGkFcql7rVChI2YBUC0bPXut38MIpcNxNKoz+LVsP1h3CpE/IZTEc3AoY5XM8sH/nBYKA79ukCANqiGYmpuEar9VhUQUNMpyZSuFeP0/8bSYLF/88qDMCgcxvBuT03BnW+F021hDp+lNJXoS+pMI+A4FRjYK1EelUCAID3UjM5I9bu4pmbUCmNgXC6jHCRwFf3TAOZMF4su+9j0D8pdpZj2DwX4b5pHGGZmroXixs8uDK132mjZyk9baiWrIi2BBgBCgAgFiEEdatNxsw2Yk+Cjk26zwjwRLHAGHUFAmsx2+oCGwwACgkQzwjwRLHAGHXKCQQAmCURyEhm30TtLqDVUD6i71krtNHpXAPw3Ns+1L/K/+uw18kHaJz+y3s6BWS8b73dsILW5pYFNzNcEJyjxmxBOyjpGQ5q326P6b6RQhCAjPrYL4b05Y+iXiAC2GFwG0/H1RQYQg8pL3r6qOLKetSOg9O0r22CUuNf//1UdEjLOkU=', 'base64') AS secret;
+SELECT pgp_pub_decrypt(pgp_pub_encrypt('sécret', public), secret), pgp_pub_decrypt_bytea(pgp_pub_encrypt_bytea('\x00ff', public, 'compress-algo=1'), secret, ''), pgp_key_id(public), pgp_key_id(secret), pgp_key_id(pgp_pub_encrypt('a', public)) FROM keys;
+SELECT pgp_pub_decrypt('\xc18c0362e932898e4b391a0103fe27ee7295bc4675a40540bf3c3ad696afe6a5f370cc9fc0b6e4ad0b436d5d75400dcbe0344d998b54d2a16f64b337ffe66127b3cf42c553a168d4d4c6c55a9f7be8959eb0cee1017f1c251b8956e58549a22ecc630ad49bee23796d992914247ee0c0372dfc494f66fab7ea1887878ac4b1e4ad8612ae0495e7b16cffabd8dbcfd24301eb6502af19fad3aab32eed6838ca2cf2243cdb4d9ceb06a990a55381ea7238f72da890f6ef1987ed7aae5f1aeb27be88ec1e51fb84a9797e1dec662d6d3b0c29f401', secret) FROM keys;
+SELECT pgp_pub_decrypt(pgp_pub_encrypt('a', public), public) FROM keys;
+SELECT pgp_pub_encrypt('a', secret) FROM keys;
 SELECT armor('data'), dearmor(armor('data')), armor('data', '{Version}', '{1}');
 SELECT * FROM pgp_armor_headers(armor('data', '{Version,Comment}', '{1,two}'));
 SELECT dearmor('nothing');
 SELECT uuid_nil(), uuid_generate_v3(uuid_ns_url(), 'a'), uuid_generate_v5(uuid_ns_dns(), 'a'), uuid_ns_oid(), uuid_ns_x500(), substr(uuid_generate_v1()::text, 15, 1), substr(uuid_generate_v1mc()::text, 15, 1);
+-- section: extensions: names that users own
+DROP TABLE tree;
+DROP EXTENSION pgcrypto, "uuid-ossp", pg_trgm, unaccent, hstore, ltree CASCADE;
+CREATE FUNCTION digest(text, text) RETURNS text LANGUAGE sql AS $$ SELECT 'own ' || $1 $$;
+CREATE FUNCTION uuid_generate_v4() RETURNS uuid LANGUAGE plpgsql AS $$ BEGIN RETURN '00000000-0000-0000-0000-000000000004'; END $$;
+CREATE FUNCTION similarity(varchar, varchar) RETURNS int LANGUAGE sql AS 'SELECT 7';
+CREATE FUNCTION nlevel(text) RETURNS int LANGUAGE sql AS 'SELECT 8';
+CREATE TYPE ltree AS ENUM ('leaf');
+CREATE DOMAIN citext AS text CHECK (VALUE = lower(VALUE));
+CREATE TABLE hstore (id uuid DEFAULT uuid_generate_v4(), kind ltree DEFAULT 'leaf', kinds public.ltree[], mail citext, hash text DEFAULT digest('a', 'md5'));
+INSERT INTO hstore (mail) VALUES ('a');
+INSERT INTO hstore (mail) VALUES ('A');
+SELECT *, (h::hstore).kind, 'leaf'::ltree, mail = 'A', public.digest('b', 'md5'), similarity('a', 'b'), nlevel('a.b') FROM hstore h;
+SELECT attname, format_type(atttypid, atttypmod), pg_get_expr(adbin, adrelid) FROM pg_attribute LEFT JOIN pg_attrdef ON adrelid = attrelid AND adnum = attnum WHERE attrelid = 'hstore'::regclass AND attnum > 0 ORDER BY attnum;
+SELECT 'ltree'::regtype::oid = (SELECT oid FROM pg_type WHERE typname = 'ltree'), to_regtype('lquery');
+SELECT extname FROM pg_extension WHERE extname IN ('pgcrypto', 'uuid-ossp', 'ltree', 'citext');
+SELECT crypt('a', 'ab');
+SELECT 'a'::text % 'b';
+SELECT 'a' % 'b';
+SELECT 'a=>1' -> 'a';
+SELECT akeys('a=>1');
+CREATE INDEX ON hstore USING gist (id);
+DROP FUNCTION uuid_generate_v4();

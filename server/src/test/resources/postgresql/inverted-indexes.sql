@@ -1,6 +1,4 @@
--- differs: the extension cannot be created
 CREATE EXTENSION IF NOT EXISTS btree_gin;
--- differs: the extension cannot be created
 CREATE EXTENSION IF NOT EXISTS btree_gist;
 CREATE TABLE gi_doc (id int PRIMARY KEY, doc jsonb, tags text[], nums int[], kind varchar(10), n bigint);
 INSERT INTO gi_doc VALUES
@@ -122,7 +120,5 @@ SELECT id FROM gi_net WHERE '2001::/16' >> host OR host = '10.1.2.3/16' ORDER BY
 SELECT indexdef FROM pg_indexes WHERE tablename = 'gi_net' ORDER BY indexname;
 DROP TABLE gi_net;
 SELECT amname, string_agg(opcname || CASE WHEN opcdefault THEN '' ELSE '?' END, ' ' ORDER BY opcname) FROM pg_opclass JOIN pg_am a ON a.oid = opcmethod WHERE amname IN ('gin', 'gist', 'spgist', 'brin') AND opcname !~ 'tid|^ts[qv]|macaddr8' GROUP BY 1 ORDER BY 1;
--- differs: the extension cannot be created
 DROP EXTENSION btree_gin;
--- differs: the extension cannot be created
 DROP EXTENSION btree_gist;

@@ -14,6 +14,7 @@ SELECT 'a b'::tsvector = 'b a', 'a:1'::tsvector <> 'a:2', 'a & b'::tsquery = 'a 
 SELECT ARRAY['a:1 b'::tsvector, 'c'], ARRAY['a & b'::tsquery], 'a b'::tsvector::text, 'a|b'::text::tsquery, to_jsonb('a b'::tsvector);
 SELECT 'a:1 b:2'::tsvector || 'c:1 d:2 b:3', tsvector_concat('a', 'b:1'), length('a b c'::tsvector), strip('a:1 b:2A'::tsvector), length('abc');
 SELECT setweight('a:1 b:2,3 c'::tsvector, 'A'), setweight('a:1 b:2'::tsvector, 'b', '{b}');
+-- differs: 22023, where PostgreSQL reports an internal error
 SELECT setweight('a:1'::tsvector, 'x');
 SELECT ts_delete('a:1 b:2 c'::tsvector, 'a'), ts_delete('a b c'::tsvector, ARRAY['a', 'c']), ts_filter('a:1A b:2,3B c'::tsvector, '{a,b}');
 SELECT tsvector_to_array('b a:1'), array_to_tsvector('{b,a,b}');
@@ -75,6 +76,29 @@ SELECT id FROM articles WHERE to_tsvector('english', body) @@ phraseto_tsquery('
 UPDATE articles SET body = 'dogs' WHERE id = 3;
 SELECT id FROM articles WHERE words @@ 'dog | mat';
 RESET enable_seqscan;
+SELECT id FROM articles, to_tsquery('english', 'search') q WHERE words @@ q ORDER BY ts_rank(words, q) DESC, id;
+SELECT id FROM articles WHERE words @@ ANY ('{dog,similar}') ORDER BY id;
+-- section: text search: functions that run a query
+SELECT * FROM ts_stat('SELECT words FROM articles') ORDER BY nentry DESC, word LIMIT 5;
+SELECT * FROM ts_stat('SELECT words FROM articles UNION ALL SELECT NULL', 'a') ORDER BY word;
+SELECT * FROM ts_stat('SELECT 1');
+SELECT * FROM ts_stat('DELETE FROM articles RETURNING words');
+CREATE TABLE aliases (target tsquery PRIMARY KEY, substitute tsquery);
+INSERT INTO aliases VALUES ('nyc', 'nyc | york'), ('inn', 'hotel'), ('unused', NULL);
+CREATE INDEX ON aliases USING gist (target);
+SELECT ts_rewrite('nyc & inn', 'SELECT * FROM aliases ORDER BY target::text');
+SELECT ts_rewrite('a', 'SELECT target FROM aliases');
+SELECT substitute FROM aliases WHERE target @> 'inn';
+SELECT substitute FROM aliases WHERE target <@ 'nyc & hotel';
+-- section: text search: triggers
+CREATE TABLE messages (id int PRIMARY KEY, language regconfig, title varchar(20), body text, words tsvector, own tsvector);
+CREATE TRIGGER a BEFORE INSERT OR UPDATE ON messages FOR EACH ROW EXECUTE FUNCTION tsvector_update_trigger(words, 'pg_catalog.english', title, body);
+CREATE TRIGGER b BEFORE INSERT OR UPDATE ON messages FOR EACH ROW EXECUTE FUNCTION tsvector_update_trigger_column(own, language, body);
+INSERT INTO messages VALUES (1, 'simple', 'Titles of the', 'the bodies'), (2, 'german', NULL, 'Häuser'), (3, 'simple', NULL, NULL);
+INSERT INTO messages VALUES (4, NULL, 'a', 'b');
+UPDATE messages SET title = 'Changed' WHERE id = 2;
+UPDATE messages SET words = 'kept' WHERE id = 3;
+SELECT id, words, own FROM messages ORDER BY id;
 -- section: text search: configurations
 CREATE EXTENSION unaccent;
 CREATE TEXT SEARCH CONFIGURATION fr (COPY = french);
@@ -107,4 +131,9 @@ SELECT * FROM hotels;
 DROP TEXT SEARCH CONFIGURATION IF EXISTS francais;
 CREATE TEXT SEARCH CONFIGURATION numbers (PARSER = default);
 ALTER TEXT SEARCH CONFIGURATION numbers ADD MAPPING FOR uint WITH simple;
+SELECT to_tsvector('numbers', 'one 2 three 4');
+ALTER TEXT SEARCH CONFIGURATION numbers ADD MAPPING FOR asciiword WITH simple;
+CREATE INDEX ON articles USING gin (to_tsvector('numbers', body));
+ALTER TABLE articles ADD plain tsvector GENERATED ALWAYS AS (to_tsvector('numbers', title)) STORED;
+SELECT id, plain FROM articles WHERE to_tsvector('numbers', body) @@ 'dogs';
 SELECT to_tsvector('numbers', 'one 2 three 4');

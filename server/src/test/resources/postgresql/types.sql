@@ -72,7 +72,6 @@ SELECT '192.168.0.1/24'::inet, '10.0.0.0/8'::cidr;
 SELECT '(1,2)'::point;
 -- differs: not supported yet
 SELECT '<a/>'::xml;
--- differs: not supported yet
 SELECT 'fat cat'::tsvector;
 SELECT 99999999999::int;
 SELECT 'x'::int;

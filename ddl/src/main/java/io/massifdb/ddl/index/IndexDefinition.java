@@ -2,6 +2,7 @@ package io.massifdb.ddl.index;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
@@ -98,7 +99,11 @@ public final class IndexDefinition {
       parts.add(named == null ? nameOf(element.expression().node()) : column.name());
     }
     IndexMethod method =
-        IndexMethods.of(statement, types, exclusion == null ? List.of() : exclusion.operators());
+        IndexMethods.of(
+            statement,
+            types,
+            exclusion == null ? List.of() : exclusion.operators(),
+            new CatalogExtensions(context.catalog(), context.databaseId()));
     statement.include().forEach(included -> parts.add(last(included)));
     SqlIdentifier given = statement.name();
     String name =

@@ -1,9 +1,11 @@
 package io.massifdb.ddl.index;
 
+import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.OperatorClasses;
@@ -28,7 +30,10 @@ public final class IndexMethods {
   /// @param types of the key columns
   /// @param operators of an exclusion constraint, else empty
   static @Nullable IndexMethod of(
-      Statement.CreateIndex statement, List<SqlType> types, List<String> operators) {
+      Statement.CreateIndex statement,
+      List<SqlType> types,
+      List<String> operators,
+      CatalogExtensions extensions) {
     String name = statement.method();
     boolean inverted = IndexMethod.isInverted(name);
     if (!inverted && operators.isEmpty()) {
@@ -44,7 +49,9 @@ public final class IndexMethods {
       checkAbilities(statement, !operators.isEmpty());
       for (int i = 0; i < types.size(); i++) {
         classes.add(
-            operatorClass(name, statement.elements().get(i).operatorClass(), types.get(i)).name());
+            operatorClass(
+                    name, statement.elements().get(i).operatorClass(), types.get(i), extensions)
+                .name());
       }
     }
     List<String> options =
@@ -111,13 +118,17 @@ public final class IndexMethods {
   }
 
   private static OperatorClass operatorClass(
-      String method, @Nullable SqlIdentifier written, SqlType type) {
+      String method, @Nullable SqlIdentifier written, SqlType type, CatalogExtensions extensions) {
     if (written == null) {
-      return OperatorClasses.defaultFor(method, type).orElseThrow(() -> noDefault(method, type));
+      return OperatorClasses.defaultFor(method, type)
+          .filter(it -> isInstalled(it, null, extensions))
+          .orElseThrow(() -> noDefault(method, type));
     }
 
+    String schema = written.isSimple() ? null : written.names.get(written.names.size() - 2);
     OperatorClass named =
         OperatorClasses.named(method, written.names.getLast())
+            .filter(it -> isInstalled(it, schema, extensions))
             .orElseThrow(() ->
                 new SqlException(
                     SqlState.UNDEFINED_OBJECT,
@@ -127,6 +138,12 @@ public final class IndexMethods {
       throw notAccepted(named, type);
     }
     return named;
+  }
+
+  private static boolean isInstalled(
+      OperatorClass named, @Nullable String schema, CatalogExtensions extensions) {
+    Extension owner = Extension.named(named.extension());
+    return owner == null || extensions.provides(owner, schema);
   }
 
   private static SqlException notAccepted(OperatorClass named, SqlType type) {

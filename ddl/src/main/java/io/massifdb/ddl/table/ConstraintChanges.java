@@ -42,6 +42,10 @@ final class ConstraintChanges {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "EXCLUDE constraints cannot be marked NOT VALID");
     }
+    if (notValid && constraint instanceof TableConstraint.Exclusion) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "EXCLUDE constraints cannot be marked NOT VALID");
+    }
     return switch (constraint) {
       case TableConstraint.Check check -> addCheck(table, check, notValid, context);
       case TableConstraint.Unique unique -> addKey(table, unique, false, context);

@@ -1,7 +1,10 @@
 package io.massifdb.expression.function;
 
 import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.type.SqlType;
 import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Port to the routines that users defined; the session implements it.
@@ -13,4 +16,7 @@ public interface RoutinePort {
       long id, @Nullable Object[] arguments, Function.CallSite site);
 
   Accumulator accumulator(long id, Function.CallSite site);
+
+  /// Runs a query that a built-in function was given as a text, with the rights of the caller.
+  void query(String sql, BiConsumer<List<SqlType>, @Nullable Object[]> rows);
 }

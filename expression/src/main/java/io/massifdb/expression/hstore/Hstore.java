@@ -18,7 +18,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Keys with values that may be NULL. The datum is PostgreSQL's binary form in UTF-8.
-final class Hstore {
+public final class Hstore {
   /// PostgreSQL's order: short keys first.
   private static final Comparator<String> ORDER =
       Comparator.comparing(
@@ -78,7 +78,7 @@ final class Hstore {
   }
 
   /// @param loose whether what looks like a number or a truth value becomes one
-  static String json(byte[] datum, boolean loose) {
+  public static String json(byte[] datum, boolean loose) {
     StringBuilder out = new StringBuilder("{");
     of(datum)
         .forEach((key, value) -> {

@@ -11,6 +11,7 @@ import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.ArrayValue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -81,6 +82,9 @@ public final class HstoreType implements DataType {
   @Override
   public Object convert(
       Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
+    if (value instanceof ArrayValue pairs) {
+      return Hstore.ofArray(pairs);
+    }
     String json = Hstore.json((byte[]) value, false);
     return to.kind() == TypeKind.JSONB ? JsonText.canonical(json) : json;
   }

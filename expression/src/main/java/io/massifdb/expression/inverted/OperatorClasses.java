@@ -3,6 +3,7 @@ package io.massifdb.expression.inverted;
 import io.massifdb.expression.hstore.HstoreTerms;
 import io.massifdb.expression.ltree.LtreeTerms;
 import io.massifdb.expression.search.LexemeTerms;
+import io.massifdb.expression.search.QueryTerms;
 import io.massifdb.expression.trigram.TrigramTerms;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ public final class OperatorClasses {
     classes.addAll(BuiltInClasses.classes());
     classes.addAll(ScalarClasses.classes());
     classes.addAll(LexemeTerms.classes());
+    classes.add(QueryTerms.operatorClass());
     classes.addAll(TrigramTerms.classes());
     classes.addAll(HstoreTerms.classes());
     classes.addAll(LtreeTerms.classes());

@@ -44,6 +44,20 @@ final class QueryRewrites {
         : replaced(sorted(query), sorted(target), substitute);
   }
 
+  /// One of several rules: it leaves the operands in order, as PostgreSQL does.
+  static TsQuery rewriteInTurn(TsQuery query, TsQuery target, TsQuery substitute) {
+    return regrouped(sorted(rewrite(query, target, substitute)));
+  }
+
+  private static TsQuery regrouped(TsQuery query) {
+    if (!(query instanceof Operation it)) {
+      return query;
+    }
+    return commutes(it)
+        ? joined(it.operator(), Each.map(operands(it, it.operator()), QueryRewrites::regrouped))
+        : new Operation(it.operator(), regrouped(it.left()), regrouped(it.right()), it.distance());
+  }
+
   private static boolean commutes(Operation operation) {
     return operation.operator() == Operator.AND || operation.operator() == Operator.OR;
   }
@@ -77,6 +91,17 @@ final class QueryRewrites {
             .reduce(
                 new TsQuery.Empty(), (right, left) -> TsQuery.join(it.operator(), left, right, 0))
         : new Operation(it.operator(), sorted(it.left()), sorted(it.right()), it.distance());
+  }
+
+  /// As [#sorted], but no operand leaves its parentheses.
+  private static TsQuery sortedInPairs(TsQuery query) {
+    if (!(query instanceof Operation it)) {
+      return query;
+    }
+    TsQuery left = sortedInPairs(it.left());
+    TsQuery right = sortedInPairs(it.right());
+    boolean swaps = commutes(it) && ORDER.compare(right, left) > 0;
+    return new Operation(it.operator(), swaps ? right : left, swaps ? left : right, it.distance());
   }
 
   private static List<TsQuery> sortedOperands(Operation it) {
@@ -113,7 +138,7 @@ final class QueryRewrites {
     }
     rest.replaceAll(each -> replaced(each, target, substitute));
     if (part) {
-      rest.add(substitute);
+      rest.add(sortedInPairs(substitute));
       rest.sort(ORDER);
     }
     return joined(it.operator(), rest);

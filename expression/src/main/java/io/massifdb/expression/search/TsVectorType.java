@@ -37,9 +37,12 @@ public final class TsVectorType implements DataType {
         throw new SqlException(
             SqlState.SYNTAX_ERROR, "wrong position info in tsvector: \"" + in.text + "\"");
       }
-      int weight = in.peek() == '*' ? 3 : LexemeScanner.weight(in.peek());
-      in.at += weight < 0 ? 0 : 1;
-      positions.add(new Position(place, Math.max(weight, 0)));
+      int weight = 0;
+      // D is no weight, so another may follow it.
+      for (; weight == 0 && (in.peek() == '*' || LexemeScanner.weight(in.peek()) >= 0); in.at++) {
+        weight = in.peek() == '*' ? 3 : LexemeScanner.weight(in.peek());
+      }
+      positions.add(new Position(place, weight));
     } while (in.accept(','));
     if (in.peek() != 0 && !Character.isWhitespace(in.peek())) {
       throw in.syntaxError();

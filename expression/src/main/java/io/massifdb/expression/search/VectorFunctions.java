@@ -58,6 +58,7 @@ final class VectorFunctions {
         "unnest(tsvector) record",
         (a, _) -> vector(a, 0).lexemes().stream().map(VectorFunctions::row).iterator());
     registerQueries(registry);
+    QueryingFunctions.register(registry);
   }
 
   private static void registerQueries(FunctionRegistry registry) {

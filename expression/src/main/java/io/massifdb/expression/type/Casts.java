@@ -77,6 +77,9 @@ public final class Casts {
 
   /// Of a pair that `pg_cast` has from the start; null for any other.
   public static @Nullable Context listed(SqlType from, SqlType to) {
+    if (to.kind() == TypeKind.HSTORE && SqlType.TEXT.equals(from.element())) {
+      return Context.EXPLICIT;
+    }
     Map<TypeKind, Context> targets = PAIRS.get(from.kind());
     return targets == null || from.isArray() || to.isArray() ? null : targets.get(to.kind());
   }

@@ -80,6 +80,7 @@ final class ParcelWorkload implements Workload {
         CREATE OR REPLACE TRIGGER tally AFTER INSERT OR UPDATE OR DELETE ON parcels
           FOR EACH ROW EXECUTE FUNCTION tally()
         """,
+        "CREATE EXTENSION IF NOT EXISTS btree_gist",
         """
         CREATE TABLE IF NOT EXISTS bookings (id int PRIMARY KEY, dock int, during int4range,
           EXCLUDE USING gist (dock WITH =, during WITH &&))

@@ -12,14 +12,20 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.function.RoutinePort;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlengine.nested.Bindings;
+import io.massifdb.sqlengine.nested.NestedStatement;
+import io.massifdb.sqlengine.nested.NestedStatements;
+import io.massifdb.sqlengine.nested.RowSink;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -27,6 +33,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +48,7 @@ public final class SessionRoutines implements RoutinePort {
   private final Map<String, Language> languages = new HashMap<>();
   private final Map<Key, Compiled> compiled = new HashMap<>();
   private java.util.function.@Nullable Function<List<SqlType>, RowSpool> spools;
+  private @Nullable NestedStatements nested;
   private int depth;
 
   /// A trigger's function has no call site, and so no types.
@@ -63,6 +71,25 @@ public final class SessionRoutines implements RoutinePort {
   /// Where large sets go. The executor that has it is made after this object.
   public void spoolBy(java.util.function.Function<List<SqlType>, RowSpool> maker) {
     spools = maker;
+  }
+
+  /// What runs the queries of built-in functions. It is made after this object.
+  public void queryBy(NestedStatements statements) {
+    nested = statements;
+  }
+
+  @Override
+  public void query(String sql, BiConsumer<List<SqlType>, @Nullable Object[]> rows) {
+    NestedStatements statements = Objects.requireNonNull(nested);
+    NestedStatement query = statements.prepare(SqlParser.parseOne(sql));
+    RowSink sink =
+        (columns, row) -> {
+          rows.accept(Each.map(columns, it -> it.type().base()), row);
+          return true;
+        };
+    var _ =
+        statements.within(
+            true, () -> statements.run(query, Bindings.of(List.of(), List.of()), sink));
   }
 
   public void register(String name, Language language) {

@@ -109,6 +109,7 @@ public final class SessionResources {
     nested = statements;
     plPgSql = language;
     routines.register("plpgsql", language);
+    routines.queryBy(statements);
   }
 
   public NestedStatements nested() {

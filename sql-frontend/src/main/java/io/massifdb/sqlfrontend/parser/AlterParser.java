@@ -209,13 +209,9 @@ final class AlterParser {
   }
 
   private AlterAction add() throws ParseException {
-    boolean constraint =
-        switch (in.peek(1).kind) {
-          case CONSTRAINT, CHECK, UNIQUE, PRIMARY, FOREIGN -> true;
-          default -> false;
-        };
-    if (constraint) {
-      Statement.TableConstraint added = new TableParser(statements).tableConstraint();
+    TableParser tables = new TableParser(statements);
+    if (tables.constraintAhead()) {
+      Statement.TableConstraint added = tables.tableConstraint();
       boolean notValid = in.at(NOT) && in.peek(2).is("valid");
       if (notValid) {
         in.next();
@@ -225,7 +221,7 @@ final class AlterParser {
     }
     in.accept(COLUMN);
     boolean ifNotExists = statements.ifNotExists();
-    return new AlterAction.AddColumn(new TableParser(statements).column(), ifNotExists);
+    return new AlterAction.AddColumn(tables.column(), ifNotExists);
   }
 
   private AlterAction drop() throws ParseException {

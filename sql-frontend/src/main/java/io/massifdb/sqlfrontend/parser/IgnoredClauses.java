@@ -22,6 +22,9 @@ final class IgnoredClauses {
   private static final Set<String> STORED_COMMENTS =
       Set.of(
           "policy",
+          "extension",
+          "text search configuration",
+          "text search dictionary",
           "table",
           "view",
           "materialized view",

@@ -2,10 +2,13 @@ package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class AccessMethods {
   private static final long BTREE = 403;
   private static final Map<String, Long> OIDS =
-      Map.of("gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L);
+      Map.of(
+          "btree", BTREE, "gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L);
 
   /// The classes of inverted indexes are numbered from here, each with a family of the same oid.
   private static final long FIRST_CLASS = 8500;
@@ -22,6 +26,11 @@ public final class AccessMethods {
 
   public static long oid(String method) {
     return OIDS.getOrDefault(method, BTREE);
+  }
+
+  /// Null when no access method of indexes has the oid.
+  public static @Nullable String name(long oid) {
+    return OIDS.keySet().stream().filter(name -> oid(name) == oid).findAny().orElse(null);
   }
 
   public static long oid(IndexDescriptor index) {
@@ -38,6 +47,32 @@ public final class AccessMethods {
     IndexMethod method = index.method();
     OperatorClass named = method == null ? null : method.operatorClass(place);
     return named == null ? TypeCatalog.operatorClass(type) : oid(named);
+  }
+
+  /// `pg_constraint.conexclop`; null unless the index belongs to an exclusion constraint.
+  public static @Nullable ArrayValue exclusionOperators(TableIndex found) {
+    IndexMethod method = found.index().method();
+    if (method == null || !method.excludes()) {
+      return null;
+    }
+    List<Long> oids = new ArrayList<>();
+    for (int id : found.index().columnIds()) {
+      SqlType type = found.table().column(id).type().withoutModifiers();
+      String name = method.operators().get(oids.size());
+      long operand =
+          FunctionLibrary.resolveOrThrow(name, List.of(type, type))
+              .function()
+              .arguments()
+              .getFirst()
+              .oid();
+      oids.add(
+          FunctionCatalog.operators().stream()
+              .filter(it -> it.name().equals(name) && it.left() == operand && it.right() == operand)
+              .map(FunctionCatalog.OperatorEntry::oid)
+              .findFirst()
+              .orElse(0L));
+    }
+    return ArrayValue.of(SqlType.OID, oids);
   }
 
   /// `pg_class.reloptions`; null for none.

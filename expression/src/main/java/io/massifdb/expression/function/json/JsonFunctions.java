@@ -11,6 +11,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.hstore.Hstore;
 import io.massifdb.expression.text.DateStyle;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextFormat;
@@ -176,7 +177,7 @@ public final class JsonFunctions {
   public static String key(Object value, SqlType type, EvaluationContext context) {
     boolean scalar =
         switch (type.kind()) {
-          case ARRAY, RECORD, JSON, JSONB -> false;
+          case ARRAY, RECORD, JSON, JSONB, HSTORE -> false;
           default -> true;
         };
     if (!scalar) {
@@ -196,6 +197,7 @@ public final class JsonFunctions {
     return switch (type.kind()) {
       case BOOLEAN -> (Boolean) value ? "true" : "false";
       case JSON, JSONB -> (String) value;
+      case HSTORE -> Hstore.json((byte[]) value, false);
       case INT2, INT4, INT8 -> value.toString();
       case NUMERIC, FLOAT4, FLOAT8 -> {
         String text = TextFormat.format(value, type, context);

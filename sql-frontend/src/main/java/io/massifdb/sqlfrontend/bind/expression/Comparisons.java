@@ -149,9 +149,7 @@ public final class Comparisons {
           position, SqlState.WRONG_OBJECT_TYPE, "op ANY/ALL (array) requires array on right side");
     }
     SqlType element =
-        array.isUnknown()
-            ? left.isUnknown() ? SqlType.TEXT : left.type()
-            : array.type().elementType();
+        array.isUnknown() ? elementFor(symbol, left, position) : array.type().elementType();
     ResolvedFunction resolved = resolve(symbol, List.of(left.type(), element), position);
     if (!resolved.result().equals(SqlType.BOOLEAN)) {
       throw Errors.at(
@@ -169,6 +167,16 @@ public final class Comparisons {
         true,
         new QuantifiedOperator(symbol, all),
         new Coercion(binding).implicit(List.of(left, array), types));
+  }
+
+  /// What the elements of an array without a type are taken for.
+  private static SqlType elementFor(String symbol, Value left, int position) {
+    if (left.isUnknown()) {
+      return SqlType.TEXT;
+    }
+    return isComparison(symbol)
+        ? left.type()
+        : resolve(symbol, List.of(left.type(), SqlType.UNKNOWN), position).arguments().getLast();
   }
 
   public RexNode and(List<RexNode> conditions) {

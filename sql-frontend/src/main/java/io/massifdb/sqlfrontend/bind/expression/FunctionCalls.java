@@ -7,6 +7,7 @@ import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.search.QueryingFunctions;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
@@ -86,6 +87,8 @@ final class FunctionCalls {
     requirePlain(call);
     if (WRITING.contains(name)) {
       binding.noteWritingFunction();
+    } else if (QueryingFunctions.includes(resolved.function())) {
+      binding.noteRoutine();
     }
     List<RexNode> operands = expressions.coercion().implicit(arguments, resolved.arguments());
     return resolved.function().kind() == Function.Kind.SET_RETURNING

@@ -49,6 +49,7 @@ public final class ResultColumns {
           entry("each", "key text, value text"),
           entry("pgp_armor_headers", "key text, value text"),
           entry("ts_token_type", "tokid int4, alias text, description text"),
+          entry("ts_stat", "word text, ndoc int4, nentry int4"),
           entry("ts_parse", "tokid int4, token text"),
           entry(
               "ts_debug",

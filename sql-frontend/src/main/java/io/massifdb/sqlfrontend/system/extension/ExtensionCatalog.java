@@ -12,9 +12,12 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.inverted.OperatorClasses;
 import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.system.AccessMethods;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FixedTable;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
@@ -39,6 +42,8 @@ public final class ExtensionCatalog {
   private static final long TYPES = 1247;
   private static final long FUNCTIONS = 1255;
   private static final long OPERATORS = 2617;
+  private static final long OPERATOR_CLASSES = 2616;
+  private static final long OPERATOR_FAMILIES = 2753;
   private static final long DICTIONARIES = 3600;
 
   private final Map<Extension, InstalledExtension> installed = new EnumMap<>(Extension.class);
@@ -170,6 +175,11 @@ public final class ExtensionCatalog {
     }
     FunctionCatalog.functions().forEach(it -> addMember(rows, FUNCTIONS, it.oid(), owner(it)));
     FunctionCatalog.operators().forEach(it -> addMember(rows, OPERATORS, it.oid(), owner(it)));
+    for (OperatorClass each : OperatorClasses.all()) {
+      Extension owner = Extension.named(each.extension());
+      addMember(rows, OPERATOR_CLASSES, AccessMethods.oid(each), owner);
+      addMember(rows, OPERATOR_FAMILIES, AccessMethods.oid(each), owner);
+    }
     addMember(rows, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
   }
 

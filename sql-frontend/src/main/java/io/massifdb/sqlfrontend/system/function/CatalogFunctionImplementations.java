@@ -14,6 +14,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.search.Configuration;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -34,9 +35,7 @@ import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionTexts;
-import io.massifdb.sqlfrontend.system.pgcatalog.PgClass;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
-import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicy;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgSequences;
 import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
@@ -175,11 +174,12 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
           arguments.getFirst() instanceof String name
               ? sizes.database(name)
               : sizes.database(oid(arguments, 0));
-      case "pg_indexam_has_property" -> IndexProperties.ofMethod(text(arguments, 1));
+      case "pg_indexam_has_property" ->
+          IndexProperties.ofMethod(oid(arguments, 0), text(arguments, 1));
       case "pg_index_has_property" ->
           database
               .index(oid(arguments, 0))
-              .map(_ -> IndexProperties.ofIndex(text(arguments, 1)))
+              .map(it -> IndexProperties.ofIndex(it.index(), text(arguments, 1)))
               .orElse(null);
       case "pg_index_column_has_property" ->
           database
@@ -227,10 +227,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .filter(it -> it.object() == object && it.column() == column)
         .filter(it ->
             catalog.isEmpty()
-                || catalog.equals(
-                    it.catalog() == PgClass.OID
-                        ? "pg_class"
-                        : it.catalog() == PgPolicy.OID ? "pg_policy" : "pg_constraint"))
+                || Long.valueOf(it.catalog())
+                    .equals(
+                        names.lookUp(
+                            TypeKind.REGCLASS, "pg_catalog." + Quoting.identifier(catalog))))
         .map(PgDescription.Description::text)
         .findFirst()
         .orElse(null);

@@ -2,26 +2,32 @@ package io.massifdb.sqlfrontend.system.function;
 
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.sqlfrontend.system.AccessMethods;
 import org.jspecify.annotations.Nullable;
 
-/// What `pg_index_has_property` and its kin say; null for a property that there is not. All indexes
-/// are ordered ones.
+/// What `pg_index_has_property` and its kin say; null for a property that there is not.
 
 final class IndexProperties {
   private IndexProperties() {}
 
-  static @Nullable Boolean ofMethod(String property) {
+  static @Nullable Boolean ofMethod(long method, String property) {
+    String name = AccessMethods.name(method);
+    if (name == null) {
+      return null;
+    }
     return switch (property) {
-      case "can_order", "can_unique", "can_multi_col", "can_include" -> true;
-      case "can_exclude" -> false;
+      case "can_order", "can_unique" -> name.equals("btree");
+      case "can_multi_col" -> !name.equals("spgist");
+      case "can_include", "can_exclude" -> !name.equals("gin") && !name.equals("brin");
       default -> null;
     };
   }
 
-  static @Nullable Boolean ofIndex(String property) {
+  static @Nullable Boolean ofIndex(IndexDescriptor index, String property) {
     return switch (property) {
-      case "index_scan", "backward_scan" -> true;
-      case "clusterable", "bitmap_scan" -> false;
+      case "index_scan", "backward_scan" -> index.method() == null;
+      case "bitmap_scan" -> index.method() != null;
+      case "clusterable" -> false;
       default -> null;
     };
   }
@@ -32,14 +38,16 @@ final class IndexProperties {
       return null;
     }
     IndexColumn column = index.columns().get((int) number - 1);
-    return switch (property) {
-      case "asc" -> !column.descending();
-      case "desc" -> column.descending();
-      case "nulls_first" -> column.nullsFirst();
-      case "nulls_last" -> !column.nullsFirst();
-      case "orderable", "returnable", "search_array", "search_nulls" -> true;
-      case "distance_orderable" -> false;
-      default -> null;
-    };
+    Boolean ifOrdered =
+        switch (property) {
+          case "asc" -> !column.descending();
+          case "desc" -> column.descending();
+          case "nulls_first" -> column.nullsFirst();
+          case "nulls_last" -> !column.nullsFirst();
+          case "orderable", "returnable", "search_array", "search_nulls" -> true;
+          case "distance_orderable" -> false;
+          default -> null;
+        };
+    return ifOrdered == null ? null : ifOrdered && index.method() == null;
   }
 }

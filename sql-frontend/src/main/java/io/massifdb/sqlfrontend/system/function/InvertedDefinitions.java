@@ -1,9 +1,12 @@
 package io.massifdb.sqlfrontend.system.function;
 
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.TableIndex;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +20,18 @@ final class InvertedDefinitions {
   ///
   /// @param keys the text of each key column
   /// @param asConstraint with the operators of EXCLUDE
-  static String of(TableIndex found, IndexMethod method, List<String> keys, boolean asConstraint) {
+  static String of(
+      TableIndex found,
+      IndexMethod method,
+      List<String> keys,
+      boolean asConstraint,
+      DatabaseView database) {
     List<String> elements = new ArrayList<>();
     for (int place = 0; place < keys.size(); place++) {
       OperatorClass named = method.operatorClass(place);
       elements.add(
           keys.get(place)
-              + (named == null || named.isDefault() ? "" : " " + named.name())
+              + (named == null || named.isDefault() ? "" : " " + name(named, database))
               + (asConstraint ? " WITH " + method.operators().get(place) : ""));
     }
     String text =
@@ -36,6 +44,14 @@ final class InvertedDefinitions {
             + method.optionValues().entrySet().stream()
                 .map(InvertedDefinitions::option)
                 .collect(Collectors.joining(", ", " WITH (", ")"));
+  }
+
+  private static String name(OperatorClass named, DatabaseView database) {
+    Extension owner = Extension.named(named.extension());
+    return (owner == null
+            ? ""
+            : ExtensionCatalog.names(database).qualifier(owner, database.searchPath()))
+        + named.name();
   }
 
   private static String option(Map.Entry<String, String> option) {

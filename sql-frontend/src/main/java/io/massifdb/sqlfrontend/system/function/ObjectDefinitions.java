@@ -110,7 +110,7 @@ public final class ObjectDefinitions {
     }
     IndexMethod method = index.method();
     if (method != null) {
-      return InvertedDefinitions.of(found, method, keys, asExclusion);
+      return InvertedDefinitions.of(found, method, keys, asExclusion, database);
     }
     return "USING %s (%s)%s"
         .formatted(

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.function;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
+import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -33,6 +34,11 @@ public final class RoutineInformation implements CatalogFunctionPort {
   @Override
   public @Nullable Long lookUp(TypeKind kind, String name) {
     return others.lookUp(kind, name);
+  }
+
+  @Override
+  public @Nullable Configuration searchConfiguration(long oid) {
+    return others.searchConfiguration(oid);
   }
 
   @Override

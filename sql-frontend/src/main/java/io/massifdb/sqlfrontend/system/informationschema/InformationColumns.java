@@ -4,6 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -14,6 +15,8 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import java.util.Objects;
 
 /// `information_schema.columns`: the columns of tables and views, in the standard's form.
 public final class InformationColumns extends ListedTable {
@@ -88,7 +91,9 @@ public final class InformationColumns extends ListedTable {
     if (type.isArray()) {
       return "ARRAY";
     }
-    return type.kind() == TypeKind.ENUM ? "USER-DEFINED" : type.kind().sqlName();
+    return type.kind() == TypeKind.ENUM || Extension.of(type) != null
+        ? "USER-DEFINED"
+        : type.kind().sqlName();
   }
 
   /// The type itself (below a domain), and the domain.
@@ -104,6 +109,11 @@ public final class InformationColumns extends ListedTable {
   }
 
   private static String schema(SqlType type, DatabaseView database) {
+    Extension owner = type.domain() == null ? Extension.of(type) : null;
+    if (owner != null) {
+      return Objects.requireNonNullElse(
+          ExtensionCatalog.names(database).schema(owner), SystemSchemas.PUBLIC);
+    }
     int oid = (type.element() == null ? type : type.element()).catalogOid();
     return database.types().stream()
         .filter(user -> user.id() == oid)

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.system.AccessMethods;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.ConstraintView.Check;
 import io.massifdb.sqlfrontend.system.ConstraintView.KeyConstraint;
@@ -75,6 +76,7 @@ public final class PgConstraint extends ListedTable {
       case KeyConstraint key ->
           row.set("contype", key.key().isPrimary() ? "p" : key.key().index().excludes() ? "x" : "u")
               .set("conindid", key.key().index().oid())
+              .set("conexclop", AccessMethods.exclusionOperators(key.key()))
               .set("conparentid", PartitionTree.parentIndex(key.table(), key.key().index()));
       case Check check -> row.set("contype", "c").set("conbin", NodeTrees.of(check.condition()));
       case Reference reference -> reference(row, reference.foreignKey(), database);

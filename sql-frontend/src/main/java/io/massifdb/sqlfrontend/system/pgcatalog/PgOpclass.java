@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
@@ -8,6 +9,7 @@ import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FixedTable;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 
 /// `pg_catalog.pg_opclass` or `pg_opfamily`: those of btree, and those of inverted indexes, where
 /// each class is a family of its own.
@@ -31,9 +33,11 @@ public final class PgOpclass extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     ofBtree.fill(rows, database);
     String prefix = name().equals("pg_opclass") ? "opc" : "opf";
+    ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (OperatorClass it : OperatorClasses.all()) {
       SqlType input = SqlType.fromName(it.inputType());
-      if (input == null) {
+      long schema = extensions.namespace(Extension.named(it.extension()));
+      if (input == null || schema == 0) {
         continue;
       }
       RowSet.Row row =
@@ -41,7 +45,7 @@ public final class PgOpclass extends ListedTable {
               .set("oid", AccessMethods.oid(it))
               .set(prefix + "method", AccessMethods.oid(it.method()))
               .set(prefix + "name", it.name())
-              .set(prefix + "namespace", 11)
+              .set(prefix + "namespace", schema)
               .set(prefix + "owner", 10);
       if (prefix.equals("opc")) {
         row.set("opcfamily", AccessMethods.oid(it))
