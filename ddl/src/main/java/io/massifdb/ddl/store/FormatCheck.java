@@ -1,5 +1,7 @@
 package io.massifdb.ddl.store;
 
+import java.util.stream.Stream;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.dependency.Definition;
@@ -29,11 +31,20 @@ final class FormatCheck {
       if (changed != null
           && (DescriptorFormatCodec.needsNewest(changed)
               || namesNew(changed)
+              || hasCompositeKey(changed)
               || isViewWithDefault(changed))) {
         version.require(
             DescriptorFormatCodec.NEWEST, "this definition of \"" + changed.name() + "\"");
       }
     }
+  }
+
+  private static boolean hasCompositeKey(Descriptor descriptor) {
+    return descriptor instanceof TableDescriptor table
+        && Stream.concat(Stream.of(table.primary()), table.indexes().stream())
+            .flatMap(index -> index.columns().stream())
+            .map(key -> table.column(key.columnId()).type())
+            .anyMatch(type -> !KeyCodec.isSupported(type) && KeyCodec.isIndexable(type));
   }
 
   /** The last release would insert without it. */

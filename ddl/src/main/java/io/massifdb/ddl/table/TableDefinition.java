@@ -293,7 +293,7 @@ public final class TableDefinition {
   }
 
   public static void requireKeyType(ColumnDescriptor column) {
-    if (!KeyCodec.isSupported(column.type())) {
+    if (!KeyCodec.isIndexable(column.type())) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT,
           "data type "

@@ -1,5 +1,7 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.type.SqlType;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// | numeric | class (-Infinity 1, negative 2, 0 3, positive 4, Infinity 5, NaN 6), decimal exponent as int4, digit pairs + 1, 00; exponent and digits inverted when negative |
 /// | interval | whole days as int8, rest in µs as int8 (a month has 30 days) |
 /// | array | for each element 02 and its value or 03 for NULL, then 01, number of dimensions, their lengths and lower bounds |
+/// | composite | its fields as the elements of an array, but for NULLs at the end, then 04; so an added field changes no key |
 ///
 /// All bytes of a descending column, its tag included, are inverted. Values that compare as equal
 /// have the same bytes, so some types cannot be read back exactly: see [#isExact].
@@ -37,7 +40,7 @@ public final class KeyCodec {
       return order.isExact();
     }
     return switch (type.kind()) {
-      case NUMERIC, FLOAT4, FLOAT8, INTERVAL, JSONB -> false;
+      case NUMERIC, FLOAT4, FLOAT8, INTERVAL, JSONB, RECORD -> false;
       case CHAR -> type.precision() > 0;
       case ARRAY -> isExact(type.elementType());
       default -> true;
@@ -46,10 +49,20 @@ public final class KeyCodec {
 
   /// Whether keys have the order of the values. Those of jsonb have that of its text.
   public static boolean keepsOrder(SqlType type) {
-    return (type.isArray() ? type.elementType() : type).kind() != TypeKind.JSONB;
+    SqlType scalar = type.isArray() ? type.elementType() : type;
+    RowType row = scalar.row();
+    return row == null
+        ? scalar.kind() != TypeKind.JSONB
+        : Each.all(row.fields(), it -> keepsOrder(it.type()));
   }
 
-  /// Whether values of the type can stand in a key.
+  /// Whether a column of the type can stand in an index, where composite values can too.
+  public static boolean isIndexable(SqlType type) {
+    RowType row = (type.isArray() ? type.elementType() : type).row();
+    return row == null ? isSupported(type) : Each.all(row.fields(), it -> isIndexable(it.type()));
+  }
+
+  /// Whether values of the type can stand in any key, also one of statistics or a hash table.
   public static boolean isSupported(SqlType type) {
     DataType own = type.kind().dataType();
     if (own != null) {

@@ -1,5 +1,9 @@
 package io.massifdb.expression.codec;
 
+import static java.util.Objects.requireNonNull;
+import java.util.Arrays;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.KeyOrder;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -105,6 +109,7 @@ public final class KeyReader {
               long micros = nextLong() ^ Long.MIN_VALUE;
               yield new Interval((int) (days / 30), (int) (days % 30), micros);
             }
+            case RECORD -> readRecord(requireNonNull(type.row()));
             default -> readArray(type.elementType());
           };
     };
@@ -180,6 +185,15 @@ public final class KeyReader {
     return type.precision() < 0 || type.scale() < value.scale()
         ? Numeric.of(value)
         : Numeric.of(value.setScale(type.scale()));
+  }
+
+  private RecordValue readRecord(RowType row) {
+    List<SqlType> types = row.fields().stream().map(RowType.Field::type).toList();
+    @Nullable Object[] values = new @Nullable Object[types.size()];
+    for (int i = 0, tag = next(); tag != 4; i++, tag = next()) {
+      values[i] = tag == 2 ? readValue(types.get(i)) : null;
+    }
+    return new RecordValue(types, Arrays.asList(values));
   }
 
   private ArrayValue readArray(SqlType element) {

@@ -1,5 +1,7 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.JsonText;
@@ -93,6 +95,7 @@ public final class KeyWriter {
         out.writeLong(Math.floorMod(interval.micros(), Interval.MICROS_PER_DAY) ^ Long.MIN_VALUE);
       }
       case ArrayValue array -> writeArray(array);
+      case RecordValue record when type.row() != null -> writeRecord(record, type.row());
       default ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
@@ -151,6 +154,21 @@ public final class KeyWriter {
     if (sign < 0) {
       out.invertFrom(start);
     }
+  }
+
+  private void writeRecord(RecordValue record, RowType row) {
+    int count = record.values().size();
+    while (count > 0 && record.values().get(count - 1) == null) {
+      count--;
+    }
+    for (int i = 0; i < count; i++) {
+      Object value = record.values().get(i);
+      out.writeByte(value == null ? 3 : 2);
+      if (value != null) {
+        writeValue(value, row.fields().get(i).type());
+      }
+    }
+    out.writeByte(4);
   }
 
   private void writeArray(ArrayValue array) {
