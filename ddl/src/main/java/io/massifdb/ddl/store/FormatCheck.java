@@ -1,7 +1,5 @@
 package io.massifdb.ddl.store;
 
-import java.util.stream.Stream;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.dependency.Definition;
@@ -10,6 +8,7 @@ import io.massifdb.catalog.descriptor.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.TypeKind;
@@ -17,6 +16,7 @@ import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Keeps what the last release cannot read out of the catalog until the upgrade is finalized. */
 final class FormatCheck {

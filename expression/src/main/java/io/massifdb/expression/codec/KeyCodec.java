@@ -1,9 +1,9 @@
 package io.massifdb.expression.codec;
 
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.Arrays;

@@ -1,21 +1,22 @@
 package io.massifdb.expression.codec;
 
 import static java.util.Objects.requireNonNull;
-import java.util.Arrays;
-import io.massifdb.expression.value.RecordValue;
-import io.massifdb.expression.type.RowType;
+
 import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.Numeric;
+import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

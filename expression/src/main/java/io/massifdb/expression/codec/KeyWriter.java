@@ -1,17 +1,17 @@
 package io.massifdb.expression.codec;
 
-import io.massifdb.expression.value.RecordValue;
-import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.Numeric;
+import io.massifdb.expression.value.RecordValue;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
