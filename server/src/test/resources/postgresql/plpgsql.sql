@@ -424,3 +424,45 @@ create function commits() returns void language plpgsql as $$ begin call steps(1
 select commits();
 create procedure definer() language plpgsql security definer as $$ begin commit; end $$;
 call definer();
+
+-- section: PL/pgSQL: arrays in loops
+create function filled(n int) returns text language plpgsql as $$
+declare a int[]; b int[]; kept int[];
+begin
+  for i in 1..n loop
+    a[i] := i; b := b || -i;
+    if i = 600 then kept := a; end if;
+  end loop;
+  a[513] := 0; kept := kept || 7; b[-600] := 1;
+  return concat_ws(' ', (select sum(x) from unnest(a || b) x), kept[513], kept[601], a[601], array_dims(b), b[-1] is null, a[n]);
+end $$;
+select filled(3000);
+
+-- section: PL/pgSQL: what a body may not run, and extra checks
+do $$ begin vacuum item; end $$;
+do $$ begin create index concurrently on item (name); end $$;
+do $$ begin create database inside; end $$;
+do $$ begin raise sqlstate '00000'; end $$;
+create function twice(id int) returns table (id int) language plpgsql as $$ begin end $$;
+set plpgsql.extra_errors = 'all';
+create function shadows(x int) returns void language plpgsql as $$ declare x int; begin end $$;
+do $$ declare x int; begin select id into x from item; end $$;
+do $$ declare x int; begin select 1, 2 into x; end $$;
+do $$ declare x int; p pair; begin select 1 into x; select 1, 'a' into p; end $$;
+reset plpgsql.extra_errors;
+
+-- section: PL/pgSQL: what migrations do
+do $$ begin alter table item add constraint named unique (name); alter table item add constraint named unique (name); exception when duplicate_table then null; end $$;
+create type spec as (tries int);
+create function tries(specs spec[]) returns text language plpgsql as $$ begin return pg_typeof(specs[1].tries); end $$;
+alter type spec alter attribute tries type smallint;
+select tries(array[row(1)::spec]);
+create table job (id int primary key, locked bool, available bool generated always as (not locked) stored);
+insert into job values (1, true), (2, false);
+create unique index on job ((id % 2)) where available;
+insert into job values (3, false);
+update job set locked = false where id = 1;
+update job set locked = true where id = 3;
+update job set locked = false where id = 1;
+select id from job where available and id % 2 = 1;
+select grantee, privilege_type, is_grantable::text from information_schema.routine_privileges where routine_name = 'tries' order by 1;

@@ -167,7 +167,6 @@ EXPLAIN (COSTS OFF, FORMAT nosuch) SELECT 1;
 CHECKPOINT;
 CLUSTER;
 REINDEX TABLE t;
--- differs: not supported yet
 DO $$ begin end $$;
 -- section: the role as a setting
 CREATE ROLE opt_a;

@@ -33,6 +33,11 @@ final class ConstraintChanges {
       TableDescriptor table, TableConstraint constraint, boolean notValid, DdlContext context) {
     SqlIdentifier given = constraint.name();
     if (given != null && table.hasConstraint(last(given))) {
+      if ((constraint instanceof TableConstraint.Unique
+              || constraint instanceof TableConstraint.Exclusion)
+          && table.index(last(given)).isPresent()) {
+        context.requireFree(table.schemaId(), last(given));
+      }
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT,
           "constraint \"%s\" for relation \"%s\" already exists"

@@ -20,7 +20,8 @@ final class GeneratedColumnRules {
   static void check(ColumnDescriptor column, List<ColumnDescriptor> columns) {
     String sql = column.defaultSql();
     if (column.isGenerated() && sql != null) {
-      check(SqlParser.parseExpression(sql).node(), columns);
+      // The hidden column of an index may read generated ones.
+      check(SqlParser.parseExpression(sql).node(), column.hidden() ? List.of() : columns);
     }
   }
 

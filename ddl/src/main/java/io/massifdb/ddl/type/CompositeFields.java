@@ -99,6 +99,9 @@ final class CompositeFields {
     for (TypeDescriptor other : context.catalog().types(type.databaseId())) {
       if (TypeUses.uses(other.type(), type.type())) {
         for (Definition dependent : context.catalog().dependents(other.id())) {
+          if (dependent.kind() == Definition.Kind.ROUTINE) {
+            continue; // a routine looks its types up anew
+          }
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
               "cannot alter type \"%s\" because the definition of \"%s\" uses it"

@@ -1,9 +1,6 @@
 package io.massifdb.expression.value;
 
-import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +19,16 @@ public record ArrayValue(
       List<@Nullable Object> values,
       List<Integer> dimensions,
       List<Integer> lowerBounds) {
-    Headroom.requireObjects(values.size());
+
     this.element = element;
-    this.values = Collections.unmodifiableList(new ArrayList<>(values));
+    this.values = ElementList.of(values);
     this.dimensions = List.copyOf(dimensions);
     this.lowerBounds = List.copyOf(lowerBounds);
   }
 
   /// A one-dimensional array with subscripts from 1.
   public static ArrayValue of(SqlType element, List<? extends @Nullable Object> values) {
-    List<@Nullable Object> copy = new ArrayList<>(values);
+    List<@Nullable Object> copy = ElementList.of(values);
     return copy.isEmpty()
         ? new ArrayValue(element, copy, List.of(), List.of())
         : new ArrayValue(element, copy, List.of(copy.size()), List.of(1));

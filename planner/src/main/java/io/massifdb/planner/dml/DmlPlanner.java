@@ -8,6 +8,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.access.TableReads;
 import io.massifdb.planner.plan.Conflict;
@@ -273,7 +274,7 @@ public final class DmlPlanner {
       Immutability.require(value, generated.column());
       values.add(new GeneratedValue(table.ordinal(generated.column().id()), value));
     }
-    return values;
+    return Each.map(values, it -> it.computing(values));
   }
 
   private static boolean updates(@Nullable ConflictClause clause) {

@@ -155,6 +155,7 @@ public final class Authorizer {
           Statement.Copy _,
           Statement.Explain _,
           Statement.Call _,
+          Statement.Do _,
           Statement.Execute _,
           Statement.DeclareCursor _ ->
           Fixed.PRIVILEGES_OF_PLAN;

@@ -207,7 +207,7 @@ public final class NestedStatements {
   private Outcome command(ParsedStatement parsed, Bindings bindings, RowSink sink) {
     Invocation invocation = Objects.requireNonNull(current);
     Statement statement = parsed.statement();
-    requireNestable(statement);
+    Nestable.require(parsed);
     if (invocation.readOnly) {
       throw notVolatile(verb(parsed.sql()));
     }
@@ -240,23 +240,6 @@ public final class NestedStatements {
       writer.divert(before);
     }
     return result.deliver(sink, executor.evaluation(List.of()));
-  }
-
-  private static void requireNestable(Statement statement) {
-    switch (statement) {
-      case Statement.Begin _,
-          Statement.Commit _,
-          Statement.Rollback _,
-          Statement.Savepoint _,
-          Statement.Release _,
-          Statement.RollbackTo _ ->
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "unsupported transaction command in a routine");
-      case Statement.Copy _ ->
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED, "cannot COPY to/from client in a routine");
-      default -> {}
-    }
   }
 
   private static String verb(String sql) {

@@ -11,7 +11,6 @@ import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.routine.CallCommand;
 import io.massifdb.sqlfrontend.plpgsql.Place;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
-import io.massifdb.sqlfrontend.tree.AnonymousBlock;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -33,12 +32,11 @@ record Calls(Frame frame, Sql sql) {
   }
 
   private @Nullable Datum call() {
-    Statement.Call call = (Statement.Call) frame.body.prepared(sql).statement.parsed().statement();
-    AnonymousBlock block = AnonymousBlock.of(call);
-    if (block == null) {
+    Statement statement = frame.body.prepared(sql).statement.parsed().statement();
+    if (statement instanceof Statement.Call call) {
       return procedure(call);
     }
-    Body body = frame.language.parse(block);
+    Body body = frame.language.parse((Statement.Do) statement);
     return frame.runtime.nested().<@Nullable Datum>directly(() -> frame.language.run(body));
   }
 

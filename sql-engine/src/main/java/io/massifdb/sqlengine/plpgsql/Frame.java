@@ -170,11 +170,25 @@ final class Frame {
     if (places.size() == 1
         && first.fields().isEmpty()
         && declared[first.slot()].kind() == TypeKind.RECORD) {
+      RowType type = declared[first.slot()].row();
+      checkWidth(row, type == null ? -1 : type.fields().size());
       assign(first.slot(), row);
       return;
     }
+    checkWidth(row, places.size());
     for (int i = 0; i < places.size(); i++) {
       assign(places.get(i), row.field(i));
+    }
+  }
+
+  /**
+   * @param wanted -1 for any
+   */
+  private void checkWidth(Datum row, int wanted) {
+    if (wanted >= 0
+        && row.value() instanceof RecordValue record
+        && record.values().size() != wanted) {
+      new ExtraChecks(runtime).unequalWidths();
     }
   }
 

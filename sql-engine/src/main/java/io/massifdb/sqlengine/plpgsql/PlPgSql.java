@@ -15,7 +15,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.Variables;
 import io.massifdb.sqlfrontend.plpgsql.PlParser;
 import io.massifdb.sqlfrontend.plpgsql.Program;
-import io.massifdb.sqlfrontend.tree.AnonymousBlock;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class PlPgSql implements Language {
   }
 
   /** The statement DO. */
-  public void run(AnonymousBlock block) {
+  public void run(Statement.Do block) {
     Body body = parse(block);
     var _ = runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
     runtime.writer().commandComplete("DO");
@@ -64,7 +64,7 @@ public final class PlPgSql implements Language {
         block, NestedStatements.Mode.NON_ATOMIC, frame -> new Interpreter(frame, null).run());
   }
 
-  Body parse(AnonymousBlock block) {
+  Body parse(Statement.Do block) {
     String language = block.language();
     if (!language.equals("plpgsql")) {
       boolean known = Set.of("sql", "c", "internal").contains(language);

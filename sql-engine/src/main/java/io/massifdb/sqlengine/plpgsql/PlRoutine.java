@@ -96,6 +96,7 @@ public final class PlRoutine implements CompiledRoutine {
           null,
           "The arguments of the trigger can be accessed through TG_NARGS and TG_ARGV instead.");
     }
+    body.program.shadowing().forEach(new ExtraChecks(body.runtime)::shadowed);
     for (Variable variable : body.program.variables()) {
       if (!variable.type().dependsOnCall()) {
         var _ = body.type(variable);

@@ -48,7 +48,7 @@ record Reports(Frame frame, Expressions expressions) {
   private static SqlException report(String level, Map<String, String> options) {
     String code = options.get("errcode");
     SqlState state =
-        code != null
+        code != null && !code.equals(SqlState.SUCCESSFUL_COMPLETION.code())
             ? Conditions.state(code)
             : level.equals("ERROR")
                 ? SqlState.RAISE_EXCEPTION

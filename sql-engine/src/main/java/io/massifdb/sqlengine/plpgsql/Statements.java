@@ -93,14 +93,20 @@ final class Statements {
       boolean into = !command.into().isEmpty() && i == all.size() - 1;
       Statement statement = all.get(i).statement().parsed().statement();
       boolean writes = !command.query().dynamic() && !(statement instanceof Statement.Query);
-      FirstRow first = new FirstRow(command.strict() || writes ? 2 : 1);
+      boolean single = command.strict() || writes;
+      boolean counts =
+          into
+              && !single
+              && !command.query().dynamic()
+              && new ExtraChecks(frame.runtime).countsRows();
+      FirstRow first = new FirstRow(single || counts ? 2 : 1);
       Outcome outcome = run(all.get(i), into ? first : RowSink.NONE);
       frame.rowCount = outcome.rows();
       if (!command.query().dynamic() && StatementKinds.isPlanned(statement)) {
         frame.setFound(outcome.rows() > 0);
       }
       if (into) {
-        assign(command, outcome.columns(), first, all.get(i));
+        assign(command, outcome.columns(), first, all.get(i), single);
       } else if (outcome.columns() != null && !command.query().dynamic()) {
         throw new SqlException(
             SqlState.SYNTAX_ERROR,
@@ -112,7 +118,11 @@ final class Statements {
   }
 
   private void assign(
-      Command.Run command, @Nullable List<Column> columns, FirstRow first, Ready ready) {
+      Command.Run command,
+      @Nullable List<Column> columns,
+      FirstRow first,
+      Ready ready,
+      boolean single) {
     if (columns == null) {
       throw new SqlException(
           SqlState.SYNTAX_ERROR, "INTO used with a command that cannot return data");
@@ -122,13 +132,18 @@ final class Statements {
           new SqlState("P0002"), "query returned no rows", parameters(command, ready), null);
     }
     if (first.count() > 1) {
-      throw new SqlException(
-          new SqlState("P0003"),
-          "query returned more than one row",
-          parameters(command, ready),
-          command.query().dynamic()
-              ? null
-              : "Make sure the query returns a single row, or use LIMIT 1.");
+      SqlException several =
+          new SqlException(
+              new SqlState("P0003"),
+              "query returned more than one row",
+              parameters(command, ready),
+              command.query().dynamic()
+                  ? null
+                  : "Make sure the query returns a single row, or use LIMIT 1.");
+      if (single) {
+        throw several;
+      }
+      new ExtraChecks(frame.runtime).tooManyRows(several);
     }
     frame.assignRow(command.into(), Datum.row(rowType(columns), first.values(columns.size())));
   }

@@ -15,7 +15,6 @@ import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
-import io.massifdb.sqlfrontend.tree.AnonymousBlock;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class StatementDescriber {
     if (parsed == null) {
       return List.of();
     }
-    if (parsed.statement() instanceof Statement.Call call && AnonymousBlock.of(call) == null) {
+    if (parsed.statement() instanceof Statement.Call call) {
       ParsedStatement query = CallCommand.query(call, parsed);
       opener.begin(query);
       return CallCommand.columns(plans.ofTree(query, new ArrayList<>(statement.parameterTypes())));
@@ -91,9 +90,9 @@ public final class StatementDescriber {
         Portal portal = portals.find(fetch.cursor());
         yield portal == null || fetch.move()
             ? List.of()
-            : portal.heldColumns() == null
+            : portal.knownColumns() == null
                 ? columns(portal.statement())
-                : Objects.requireNonNull(portal.heldColumns());
+                : Objects.requireNonNull(portal.knownColumns());
       }
       default -> List.of();
     };

@@ -15,7 +15,6 @@ import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.tree.AnonymousBlock;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -84,7 +83,7 @@ public final class StatementPreparer {
   }
 
   public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    if (parsed.statement() instanceof Statement.Call call && AnonymousBlock.of(call) == null) {
+    if (parsed.statement() instanceof Statement.Call call) {
       ParsedStatement query = CallCommand.query(call, parsed);
       List<SqlType> types =
           opener

@@ -17,7 +17,6 @@ import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionCommands;
-import io.massifdb.sqlfrontend.tree.AnonymousBlock;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -122,14 +121,8 @@ final class CommandRunner {
       case Statement.Analyze analyze -> maintenance.analyze(analyze, parsed);
       case Statement.CheckTable check -> maintenance.checkTable(check, describeRows);
       case Statement.JobStatement job -> jobs.run(job, parsed, arguments, describeRows);
-      case Statement.Call call -> {
-        AnonymousBlock block = AnonymousBlock.of(call);
-        if (block == null) {
-          calls.run(call, parsed, arguments, describeRows);
-        } else {
-          resources.plPgSql().run(block);
-        }
-      }
+      case Statement.Call call -> calls.run(call, parsed, arguments, describeRows);
+      case Statement.Do block -> resources.plPgSql().run(block);
       case Statement.Upkeep upkeep -> maintenance.upkeep(upkeep);
       case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
         transaction.ensure();

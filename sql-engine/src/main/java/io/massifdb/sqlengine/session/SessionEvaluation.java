@@ -23,7 +23,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlfrontend.system.SystemContext;
-import io.massifdb.sqlfrontend.system.function.RoutineInformation;
+import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class SessionEvaluation implements EvaluationContext {
   private final SqlServices services;
   private final List<@Nullable Object> parameters;
   private final long statementMicros;
-  private @Nullable RoutineInformation catalogFunctions;
+  private @Nullable CatalogFunctionImplementations catalogFunctions;
   private String zoneName = "";
   private @Nullable Zone zone;
 
@@ -246,9 +246,9 @@ public final class SessionEvaluation implements EvaluationContext {
   public CatalogFunctionPort catalog() {
     // Kept, or a function that is called for each relation would list them all each time.
     SystemContext context = resources.systemContext();
-    RoutineInformation functions = catalogFunctions;
+    CatalogFunctionImplementations functions = catalogFunctions;
     if (functions == null || !functions.isFor(context)) {
-      functions = new RoutineInformation(context);
+      functions = new CatalogFunctionImplementations(context);
       catalogFunctions = functions;
     }
     return functions;

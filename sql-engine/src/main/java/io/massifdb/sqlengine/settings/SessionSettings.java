@@ -246,10 +246,16 @@ public final class SessionSettings {
 
   /** Whether {@code client_min_messages} lets a message of this severity through. */
   public boolean wantsNotice(String severity) {
-    return switch (get("client_min_messages").toLowerCase(Locale.ROOT)) {
-      case "error" -> severity.equals("INFO");
-      case "warning" -> !severity.equals("NOTICE");
-      default -> true;
+    return severity.equals("INFO") || rank(severity) >= rank(get("client_min_messages"));
+  }
+
+  private static int rank(String level) {
+    return switch (level.toLowerCase(Locale.ROOT)) {
+      case "error" -> 4;
+      case "warning" -> 3;
+      case "notice", "info" -> 2;
+      case "log" -> 1;
+      default -> 0;
     };
   }
 

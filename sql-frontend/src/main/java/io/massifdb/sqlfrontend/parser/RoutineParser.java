@@ -9,7 +9,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
-import io.massifdb.sqlfrontend.tree.AnonymousBlock;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
@@ -69,7 +68,7 @@ final class RoutineParser {
     return new Statement.Call(call);
   }
 
-  AnonymousBlock anonymousBlock() throws ParseException {
+  Statement anonymousBlock() throws ParseException {
     in.next();
     do {
       SqlToken word = in.peek(1);
@@ -83,7 +82,7 @@ final class RoutineParser {
     if (code == null) {
       throw new SqlException(SqlState.SYNTAX_ERROR, "no inline code specified");
     }
-    return new AnonymousBlock(values.getOrDefault("language", "plpgsql"), code);
+    return new Statement.Do(values.getOrDefault("language", "plpgsql"), code);
   }
 
   Statement create(boolean orReplace) throws ParseException {

@@ -123,7 +123,7 @@ final class StatementParser {
       case "check" -> new RepairParser(this).checkTable();
       case "reindex" -> new RepairParser(this).reindex();
       case "call" -> new RoutineParser(this).call();
-      case "do" -> new RoutineParser(this).anonymousBlock().asCall();
+      case "do" -> new RoutineParser(this).anonymousBlock();
       case "refresh" -> refresh();
       case "merge" -> new MergeParser(this).merge(null);
       case "reassign" -> {

@@ -31,6 +31,9 @@ final class Declarations {
         throw in.near("duplicate declaration");
       }
       String name = in.name();
+      if (in.find(List.of(name)) != null) {
+        in.shadowing.add(name);
+      }
       if (in.accept("alias")) {
         alias(name);
       } else {

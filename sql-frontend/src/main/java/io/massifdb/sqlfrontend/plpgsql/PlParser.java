@@ -57,6 +57,11 @@ public final class PlParser {
 
   private Program program(Variables.Precedence precedence, boolean printsStrict) {
     for (String name : heading.parameters()) {
+      if (!name.isEmpty() && in.names.isInInnermostBlock(name)) {
+        throw new SqlException(
+            SqlState.INVALID_FUNCTION_DEFINITION,
+            "parameter name \"" + name + "\" used more than once");
+      }
       int slot = in.hidden(name, new Variable.Type.Given()).slot();
       in.names = in.names.with("$" + (slot + 1), slot).with(name, slot);
     }
@@ -75,7 +80,13 @@ public final class PlParser {
       throw in.unexpected();
     }
     return new Program(
-        List.copyOf(in.variables), body, found, in.sqlCount, precedence, printsStrict);
+        List.copyOf(in.variables),
+        body,
+        found,
+        in.sqlCount,
+        precedence,
+        printsStrict,
+        List.copyOf(in.shadowing));
   }
 
   private String label() {

@@ -8,13 +8,15 @@ import java.util.List;
 /// @param variables by slot: the parameters, the [Heading#specials], FOUND, then the declared ones
 /// @param sqlCount the ids of its [Sql] are below
 /// @param printsStrictParameters `#print_strict_params on`
+/// @param shadowing the names of the variables that hide others
 public record Program(
     List<Variable> variables,
     Command.Block body,
     int found,
     int sqlCount,
     Variables.Precedence precedence,
-    boolean printsStrictParameters) {
+    boolean printsStrictParameters,
+    List<String> shadowing) {
   /// What the body is told by the definition around it.
   ///
   /// @param label the routine's name, which qualifies its parameters

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The tokens of a body, and what its parsers have found so far.
 final class Source {
+  /// The names of the variables that hide others.
+  final List<String> shadowing = new ArrayList<>();
+
   final List<Variable> variables = new ArrayList<>();
   Names names;
   int sqlCount;

@@ -1,7 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.sqlfrontend.system.routine.SharedCatalogs;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +58,7 @@ public abstract class ListedTable implements SystemTable {
     RowSet rows = new RowSet(name(), columns(), ordinals);
     DatabaseView database = new DatabaseView(context);
     fill(rows, database);
-    SharedCatalogs.fill(name(), rows, database);
+
     return rows.rows();
   }
 

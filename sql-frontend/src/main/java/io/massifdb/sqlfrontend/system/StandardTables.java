@@ -76,6 +76,7 @@ import io.massifdb.sqlfrontend.system.replication.PgReplicationSlots;
 import io.massifdb.sqlfrontend.system.replication.PgStatReplication;
 import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
 import io.massifdb.sqlfrontend.system.routine.InformationParameters;
+import io.massifdb.sqlfrontend.system.routine.InformationRoutinePrivileges;
 import io.massifdb.sqlfrontend.system.routine.InformationRoutines;
 import io.massifdb.sqlfrontend.system.routine.PgAggregate;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsViews;
@@ -183,6 +184,8 @@ final class StandardTables {
         new InformationDomains(),
         new InformationRoutines(),
         new InformationParameters(),
+        new InformationRoutinePrivileges("routine_privileges", false),
+        new InformationRoutinePrivileges("role_routine_grants", true),
         new InformationTriggers(),
         new InformationViews(),
         new InformationSequences(),

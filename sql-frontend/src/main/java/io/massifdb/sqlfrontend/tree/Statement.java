@@ -330,6 +330,9 @@ public sealed interface Statement {
 
   record DefineRoutine(RoutineChange change) implements Statement {}
 
+  /// DO.
+  record Do(String language, String code) implements Statement {}
+
   /// CALL of a procedure.
   record Call(Expr.Call procedure) implements Statement {
     /// A query that runs it. Its one row has the outputs, or a value of type void.

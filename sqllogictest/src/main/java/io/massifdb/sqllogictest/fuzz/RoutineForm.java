@@ -51,18 +51,44 @@ final class RoutineForm {
 
   private Tree value(List<Column> parameters) {
     Tree value = queries.expressions().value(result, Scope.of(parameters, List.of()), 2);
-    return switch (choices.below(3)) {
+    return switch (choices.below(5)) {
       case 0 -> sql(" RETURN ", value);
       case 1 -> sql(" LANGUAGE sql AS $body$ SELECT ", value, " $body$");
+      case 2 -> sql(" LANGUAGE plpgsql AS $body$ BEGIN RETURN ", value, "; END $body$");
+      case 3 -> program(parameters, value);
       default -> sql(" LANGUAGE sql AS $body$ SELECT 1; SELECT ", value, " $body$");
     };
   }
 
+  /** A variable goes through a loop, a branch and a block with a handler. */
+  private Tree program(List<Column> parameters, Tree initial) {
+    List<Column> variables = new ArrayList<>(parameters);
+    variables.add(new Column("v", result, true));
+    Scope scope = Scope.of(variables, List.of());
+    return sql(
+        " LANGUAGE plpgsql AS $body$ DECLARE v " + result.sql() + " := ",
+        initial,
+        "; BEGIN FOR i IN 1.." + choices.between(0, 3) + " LOOP IF (",
+        queries.expressions().value(ValueType.BOOL, scope, 1),
+        ") THEN v := ",
+        queries.expressions().value(result, scope, 1),
+        "; ELSE SELECT ",
+        queries.expressions().value(result, scope, 1),
+        " INTO v; END IF; END LOOP; RAISE no_data_found;",
+        " EXCEPTION WHEN no_data_found THEN RETURN v; END $body$");
+  }
+
   private Tree rows(List<Column> parameters) {
     Tree query = queries.query(List.of(result), parameters, 0, false);
-    return choices.percent(50)
-        ? sql(" BEGIN ATOMIC ", query, "; END")
-        : sql(" LANGUAGE sql AS $body$ ", query, " $body$");
+    return switch (choices.below(3)) {
+      case 0 -> sql(" BEGIN ATOMIC ", query, "; END");
+      case 1 -> sql(" LANGUAGE sql AS $body$ ", query, " $body$");
+      default ->
+          sql(
+              " LANGUAGE plpgsql AS $body$ DECLARE v " + result.sql() + "; BEGIN FOR v IN ",
+              query,
+              " LOOP RETURN NEXT v; END LOOP; END $body$");
+    };
   }
 
   private Tree query(boolean set) {

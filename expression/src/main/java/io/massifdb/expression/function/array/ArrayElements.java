@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.ElementList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -48,11 +49,13 @@ public final class ArrayElements {
     int low = Math.min(first, subscript);
     long high = Math.max((long) first + array.size() - 1, subscript);
     requireSize(high - low + 1);
-    List<@Nullable Object> values = new ArrayList<>();
-    values.addAll(Collections.nCopies(first - low, null));
-    values.addAll(array.values());
-    values.addAll(Collections.nCopies((int) (high - low + 1 - values.size()), null));
-    values.set(subscript - low, value);
+    ElementList values = ElementList.of(array.values());
+    if (low < first) {
+      values = ElementList.of(Collections.nCopies(first - low, null)).plus(values);
+    }
+    int missing = (int) (high - low + 1 - values.size());
+    values = missing > 0 ? values.plus(Collections.nCopies(missing, null)) : values;
+    values = values.with(subscript - low, value);
     return new ArrayValue(array.element(), values, List.of(values.size()), List.of(low));
   }
 
@@ -66,8 +69,7 @@ public final class ArrayElements {
       }
       place = place * array.dimensions().get(i) + index;
     }
-    List<@Nullable Object> values = new ArrayList<>(array.values());
-    values.set(place, value);
+    List<@Nullable Object> values = ElementList.of(array.values()).with(place, value);
     return new ArrayValue(array.element(), values, array.dimensions(), array.lowerBounds());
   }
 

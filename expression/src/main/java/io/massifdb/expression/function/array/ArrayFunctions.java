@@ -15,6 +15,7 @@ import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.ElementList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -281,8 +282,7 @@ public final class ArrayFunctions {
     if (a.isEmpty() || b.isEmpty()) {
       return a.isEmpty() ? b : a;
     }
-    List<@Nullable Object> values = new ArrayList<>(a.values());
-    values.addAll(b.values());
+    List<@Nullable Object> values = ElementList.of(a.values()).plus(b.values());
     int depth = Math.max(a.dimensions().size(), b.dimensions().size());
     List<Integer> dimensions =
         new ArrayList<>(a.dimensions().size() == depth ? a.dimensions() : b.dimensions());

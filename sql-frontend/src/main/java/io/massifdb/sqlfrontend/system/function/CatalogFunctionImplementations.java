@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
+import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -38,6 +39,7 @@ import io.massifdb.sqlfrontend.system.partition.PartitionTexts;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgSequences;
 import io.massifdb.sqlfrontend.system.replication.PublicationCatalog;
+import io.massifdb.sqlfrontend.system.routine.RoutineRows;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
 import java.util.List;
 import java.util.Optional;
@@ -120,6 +122,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   private @Nullable Object definition(String function, List<@Nullable Object> arguments) {
+    if (function.startsWith("pg_get_function")
+        && RoutineRows.of(oid(arguments, 0), database).isPresent()) {
+      return requireNonNull(names.routine(oid(arguments, 0))).get(function);
+    }
     return switch (function) {
       case "pg_get_expr" -> expressions(text(arguments, 0), flag(arguments, 2));
       case "pg_get_indexdef" -> indexDefinition(arguments);
@@ -253,12 +259,21 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_ts_dict_is_visible" ->
           SearchCatalog.isVisible(TypeKind.REGDICTIONARY, oid, database);
       case "pg_type_is_visible" -> typeIsVisible(oid);
-      case "pg_function_is_visible" -> FunctionCatalog.function(oid) == null ? null : (Object) true;
+      case "pg_function_is_visible" -> functionIsVisible(oid);
       // There are no such objects.
       case "pg_conversion_is_visible", "pg_statistics_obj_is_visible" -> null;
       // Everything else lives in pg_catalog, which is always searched.
       default -> true;
     };
+  }
+
+  private @Nullable Boolean functionIsVisible(long oid) {
+    if (FunctionCatalog.function(oid) != null) {
+      return true;
+    }
+    return RoutineRows.of(oid, database)
+        .map(it -> CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()))
+        .orElse(null);
   }
 
   /// Null for what is no type; false where another type of this name comes first in the path.

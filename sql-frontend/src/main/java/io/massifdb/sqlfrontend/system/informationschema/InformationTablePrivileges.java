@@ -45,14 +45,14 @@ public final class InformationTablePrivileges extends ListedTable {
     }
   }
 
-  static String name(long roleId, String otherwise, DatabaseView database) {
+  public static String name(long roleId, String otherwise, DatabaseView database) {
     return roleId == 0
         ? otherwise
         : database.catalog().role(roleId).map(RoleDescriptor::name).orElse("");
   }
 
   /// Whether the current user is one of the two, or everybody is.
-  static boolean concerns(String grantor, String grantee, DatabaseView database) {
+  public static boolean concerns(String grantor, String grantee, DatabaseView database) {
     return grantee.equals("PUBLIC")
         || database.context().rights().owns(grantor)
         || database.context().rights().owns(grantee);

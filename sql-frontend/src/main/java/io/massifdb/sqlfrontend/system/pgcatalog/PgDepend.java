@@ -4,6 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -17,10 +18,12 @@ import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import io.massifdb.sqlfrontend.system.routine.RoutineRows;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_depend`: what definitions refer to, which column owns a sequence, which
 /// constraint an index.
@@ -98,7 +101,8 @@ public final class PgDepend extends ListedTable {
               rows, PgConstraint.OID, SyntheticOids.of(owner, number), definition, database);
       case TRIGGER ->
           addReferences(rows, PgTrigger.OID, definition.trigger().oid(), definition, database);
-      case PARAMETER_DEFAULT, ROUTINE -> {}
+      case PARAMETER_DEFAULT, ROUTINE ->
+          addReferences(rows, RoutineRows.PG_PROC, owner, definition, database);
       case POLICY_USING, POLICY_CHECK -> {
         add(rows, PgPolicy.OID, definition.policy().id(), PgClass.OID, owner, 0, "a");
         addReferences(rows, PgPolicy.OID, definition.policy().id(), definition, database);
@@ -125,16 +129,17 @@ public final class PgDepend extends ListedTable {
         String type = definition.kind() == Definition.Kind.INDEXED ? "a" : "n";
         add(rows, catalog, object, PgClass.OID, id, table.columnNumber(reference.columnId()), type);
       } else if (!byColumn.contains(id)) {
-        add(
-            rows,
-            catalog,
-            object,
-            target instanceof TypeDescriptor ? TYPE_CATALOG : PgClass.OID,
-            id,
-            0,
-            "n");
+        add(rows, catalog, object, catalogOf(target), id, 0, "n");
       }
     }
+  }
+
+  private static long catalogOf(@Nullable Relation object) {
+    return switch (object) {
+      case RoutineDescriptor _ -> RoutineRows.PG_PROC;
+      case TypeDescriptor _ -> TYPE_CATALOG;
+      case null, default -> PgClass.OID;
+    };
   }
 
   private static void add(
@@ -172,7 +177,8 @@ public final class PgDepend extends ListedTable {
     }
     new ExtensionCatalog(database).addMembers(rows);
     database.types().forEach(type -> addParts(rows, type));
-    Stream.<Relation>concat(database.types().stream(), database.tables().stream())
+    Stream.of(database.types(), database.tables(), RoutineRows.all(database))
+        .<Relation>flatMap(List::stream)
         .flatMap(owner -> Definition.of(owner).stream())
         .forEach(definition -> addReferences(rows, definition, database));
     for (SequenceDescriptor sequence : database.sequences()) {

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -10,6 +11,7 @@ import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import io.massifdb.sqlfrontend.system.routine.RoutineRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,16 @@ public final class PgDescription extends ListedTable {
   public static List<Description> all(DatabaseView database) {
     List<Description> found = new ArrayList<>();
     found.addAll(ExtensionCatalog.descriptions(database));
+    // Without it pg_dump would have the comment removed.
+    database
+        .schema("public")
+        .ifPresent(it ->
+            found.add(new Description(it.oid(), PgNamespace.OID, 0, "standard public schema")));
+    for (RoutineDescriptor routine : RoutineRows.all(database)) {
+      Optional.ofNullable(routine.comment())
+          .ifPresent(
+              text -> found.add(new Description(routine.id(), RoutineRows.PG_PROC, 0, text)));
+    }
     for (TableDescriptor table : database.tables()) {
       for (Trigger trigger : table.triggers().list()) {
         Optional.ofNullable(trigger.comment())

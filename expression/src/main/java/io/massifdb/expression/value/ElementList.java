@@ -1,0 +1,69 @@
+package io.massifdb.expression.value;
+
+import io.massifdb.expression.memory.Headroom;
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.RandomAccess;
+import org.jspecify.annotations.Nullable;
+
+/// The elements of an array. Immutable. They are kept in chunks that changed copies share, so a
+/// loop that fills an array element by element does not copy all of it at each turn.
+public final class ElementList extends AbstractList<@Nullable Object> implements RandomAccess {
+  private static final int CHUNK = 512;
+
+  /// All but the last are full.
+  private final @Nullable Object[][] chunks;
+
+  private final int size;
+
+  private ElementList(@Nullable Object[][] chunks, int size) {
+    this.chunks = chunks;
+    this.size = size;
+  }
+
+  public static ElementList of(List<? extends @Nullable Object> values) {
+    return values instanceof ElementList same
+        ? same
+        : new ElementList(new Object[0][], 0).plus(values);
+  }
+
+  @Override
+  public @Nullable Object get(int index) {
+    Objects.checkIndex(index, size);
+    return chunks[index / CHUNK][index % CHUNK];
+  }
+
+  @Override
+  public int size() {
+    return size;
+  }
+
+  /// A copy with another value at the index.
+  public ElementList with(int index, @Nullable Object value) {
+    @Nullable Object[][] changed = chunks.clone();
+    @Nullable Object[] chunk = chunks[index / CHUNK].clone();
+    chunk[index % CHUNK] = value;
+    changed[index / CHUNK] = chunk;
+    return new ElementList(changed, size);
+  }
+
+  /// A copy with more values at its end.
+  public ElementList plus(List<? extends @Nullable Object> more) {
+    Headroom.requireObjects(more.size());
+    Headroom.requireNext(size);
+    int total = size + more.size();
+    @Nullable Object[][] grown = Arrays.copyOf(chunks, Math.ceilDiv(total, CHUNK));
+    for (int i = size / CHUNK; i < grown.length; i++) {
+      int length = Math.min(CHUNK, total - i * CHUNK);
+      grown[i] = i < chunks.length ? Arrays.copyOf(chunks[i], length) : new Object[length];
+    }
+    int index = size;
+    for (Object value : more) {
+      grown[index / CHUNK][index % CHUNK] = value;
+      index++;
+    }
+    return new ElementList(grown, total);
+  }
+}

@@ -1,0 +1,57 @@
+package io.massifdb.sqlengine.nested;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Which statements a routine may run. */
+final class Nestable {
+  private static final String INDEX_CONCURRENTLY = "(?is)drop\\s+index\\s+concurrently\\s.*";
+
+  private Nestable() {}
+
+  static void require(ParsedStatement parsed) {
+    switch (parsed.statement()) {
+      case Statement.Begin _,
+          Statement.Commit _,
+          Statement.Rollback _,
+          Statement.Savepoint _,
+          Statement.Release _,
+          Statement.RollbackTo _ ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "unsupported transaction command in a routine");
+      case Statement.Copy _ ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "cannot COPY to/from client in a routine");
+      default -> {}
+    }
+    String command = outsideTransactions(parsed);
+    if (command != null) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot be executed from a function");
+    }
+  }
+
+  /** The name of a command that is no part of a transaction; null for any other. */
+  private static @Nullable String outsideTransactions(ParsedStatement parsed) {
+    return switch (parsed.statement()) {
+      case Statement.Analyze _, Statement.Upkeep _
+          when parsed.sql().regionMatches(true, 0, "VACUUM", 0, 6) ->
+          "VACUUM";
+      case Statement.CreateIndex it when it.concurrently() -> "CREATE INDEX CONCURRENTLY";
+      case Statement.Reindex it when it.concurrently() -> "REINDEX CONCURRENTLY";
+      case Statement.Drop _ when parsed.sql().matches(INDEX_CONCURRENTLY) ->
+          "DROP INDEX CONCURRENTLY";
+      case Statement.Drop it when it.kind() == Statement.ObjectKind.DATABASE -> "DROP DATABASE";
+      case Statement.CreateDatabase _ -> "CREATE DATABASE";
+      case Statement.Discard(String what) when !Set.of("plans", "sequences").contains(what) ->
+          "DISCARD " + what.toUpperCase(Locale.ROOT);
+      case Statement.JobStatement it when !it.isShow() -> it.command();
+      default -> null;
+    };
+  }
+}

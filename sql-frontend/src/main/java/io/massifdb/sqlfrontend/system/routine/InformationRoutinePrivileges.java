@@ -1,0 +1,59 @@
+package io.massifdb.sqlfrontend.system.routine;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.informationschema.InformationTablePrivileges;
+
+/// `information_schema.routine_privileges` and `role_routine_grants`.
+public final class InformationRoutinePrivileges extends ListedTable {
+  /// Whether others' grants to everybody are left out.
+  private final boolean rolesOnly;
+
+  public InformationRoutinePrivileges(String name, boolean rolesOnly) {
+    super(SystemSchemas.INFORMATION_SCHEMA, name);
+    this.rolesOnly = rolesOnly;
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (RoutineDescriptor routine : RoutineRows.all(database)) {
+      add(rows, database, routine, routine.owner(), routine.owner(), true);
+      for (Privilege privilege : routine.privileges()) {
+        add(
+            rows,
+            database,
+            routine,
+            InformationTablePrivileges.name(privilege.grantorId(), routine.owner(), database),
+            InformationTablePrivileges.name(privilege.roleId(), "PUBLIC", database),
+            privilege.grantable());
+      }
+    }
+  }
+
+  private void add(
+      RowSet rows,
+      DatabaseView database,
+      RoutineDescriptor routine,
+      String grantor,
+      String grantee,
+      boolean grantable) {
+    boolean shown =
+        (rolesOnly && grantee.equals("PUBLIC"))
+            ? database.context().rights().owns(grantor)
+            : InformationTablePrivileges.concerns(grantor, grantee, database);
+    if (shown) {
+      InformationRoutines.specific(rows, routine, database)
+          .set("grantor", grantor)
+          .set("grantee", grantee)
+          .set("routine_catalog", database.name())
+          .set("routine_schema", database.schemaName(routine.schemaId()))
+          .set("routine_name", routine.name())
+          .set("privilege_type", "EXECUTE")
+          .set("is_grantable", grantable ? "YES" : "NO");
+    }
+  }
+}
