@@ -68,9 +68,7 @@ SELECT B'101', '101'::bit(3), '1011'::varbit;
 -- differs: not supported yet
 SELECT '[1,5)'::int4range, int4range(1, 5) @> 3;
 SELECT '192.168.0.1/24'::inet, '10.0.0.0/8'::cidr;
--- differs: not supported yet
 SELECT '(1,2)'::point;
--- differs: not supported yet
 SELECT '<a/>'::xml;
 SELECT 'fat cat'::tsvector;
 SELECT 99999999999::int;

@@ -19,6 +19,8 @@ public final class SqlFailures {
     writeOptional(out, exception.subject().table());
     writeOptional(out, exception.subject().column());
     writeOptional(out, exception.subject().constraint());
+    // Nodes before format version 6 neither write nor read it.
+    writeOptional(out, exception.subject().dataType());
     return out.toBytes();
   }
 
@@ -29,7 +31,11 @@ public final class SqlFailures {
             new SqlState(in.readString()), in.readString(), readOptional(in), readOptional(in));
     return plain.withSubject(
         new SqlException.Subject(
-            readOptional(in), readOptional(in), readOptional(in), readOptional(in)));
+            readOptional(in),
+            readOptional(in),
+            readOptional(in),
+            readOptional(in),
+            in.atEnd() ? null : readOptional(in)));
   }
 
   public static ScanEvaluator.ProgramFailure toProgramFailure(SqlException exception) {

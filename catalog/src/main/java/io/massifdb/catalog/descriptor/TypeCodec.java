@@ -11,6 +11,7 @@ import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -56,6 +57,8 @@ final class TypeCodec {
       message.setDomain(encodeDomain(domain));
     } else if (type.user() instanceof UserType.DomainArray(DomainType ofElements)) {
       message.setDomainArray(encodeDomain(ofElements));
+    } else if (type.user() instanceof RangeDefinition range) {
+      message.setRange(encodeRange(range));
     } else if (row != null) {
       message.setRow(encodeRow(row));
     } else if (type.kind() == TypeKind.ENUM && labels != null) {
@@ -98,6 +101,7 @@ final class TypeCodec {
       case DOMAIN -> SqlType.domain(decodeDomain(type.getDomain()));
       case DOMAIN_ARRAY ->
           SqlType.declaredArray(SqlType.domain(decodeDomain(type.getDomainArray())));
+      case RANGE -> decodeRange(type.getRange()).type();
       case ROW -> SqlType.row(decodeRow(type.getRow()));
       case ENUMERATION -> SqlType.enumeration(decodeEnum(type.getEnumeration()));
       case BUILT_IN -> {
@@ -110,6 +114,33 @@ final class TypeCodec {
       }
       case KIND_NOT_SET -> throw new IllegalArgumentException("unknown kind of type");
     };
+  }
+
+  private static Type.Range.Builder encodeRange(RangeDefinition range) {
+    return Type.Range.newBuilder()
+        .setSubtype(encodeType(range.subtype()))
+        .setRange(encodeIdentity(range.range()))
+        .setMultirange(encodeIdentity(range.multirange()))
+        .setIsMultirange(range.isMultirange());
+  }
+
+  private static RangeDefinition decodeRange(Type.Range range) {
+    return new RangeDefinition(
+        decodeType(range.getSubtype()),
+        decodeIdentity(range.getRange()),
+        decodeIdentity(range.getMultirange()),
+        range.getIsMultirange());
+  }
+
+  private static Type.Range.Identity.Builder encodeIdentity(RangeDefinition.Identity half) {
+    return Type.Range.Identity.newBuilder()
+        .setOid(half.oid())
+        .setArrayOid(half.arrayOid())
+        .setName(half.name());
+  }
+
+  private static RangeDefinition.Identity decodeIdentity(Type.Range.Identity half) {
+    return new RangeDefinition.Identity(half.getOid(), half.getArrayOid(), half.getName());
   }
 
   private static Type.Row.Builder encodeRow(RowType row) {

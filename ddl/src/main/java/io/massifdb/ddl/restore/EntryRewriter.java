@@ -9,6 +9,9 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.KeyReader;
+import io.massifdb.expression.codec.KeyWriter;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -169,13 +172,21 @@ public final class EntryRewriter {
 
   private static Key withKeyColumnsChanged(Key key, Columns columns) {
     IndexLayout layout = columns.layout();
-    @Nullable Object[] old = KeyCodec.decode(key.bytes(), layout.keyColumns());
-    List<@Nullable Object> values = new ArrayList<>(old.length);
-    for (int i = 0; i < old.length; i++) {
+    KeyReader in = new KeyReader(key.bytes());
+    KeyWriter out = new KeyWriter().writeId(in.readId()).writeId(in.readId());
+    for (int i = 0; i < layout.keyColumns().size(); i++) {
+      KeyColumn column = layout.keyColumns().get(i);
+      int start = in.position();
+      Object old = in.read(column);
       boolean isTerm = i == 0 && layout.inverted() != null;
-      values.add(isTerm ? old[i] : changed(old[i], layout.keyOrdinals().get(i), columns));
+      if (isTerm || columns.changed().get(layout.keyOrdinals().get(i)) == null) {
+        // A sort key of ICU's cannot be made again from what it decodes to.
+        out.writeRaw(Arrays.copyOfRange(key.bytes(), start, in.position()));
+      } else {
+        out.write(changed(old, layout.keyOrdinals().get(i), columns), column);
+      }
     }
-    return layout.keyOf(values);
+    return new Key(out.toBytes());
   }
 
   private static @Nullable Object changed(@Nullable Object value, int ordinal, Columns columns) {

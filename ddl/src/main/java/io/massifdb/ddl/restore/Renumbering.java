@@ -13,6 +13,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
@@ -92,6 +93,13 @@ final class Renumbering {
           SqlType.enumeration(
               new EnumType(oid(it.oid()), oid(it.arrayOid()), it.name(), it.labels()));
       case DomainType it -> SqlType.domain(domain(it));
+      case RangeDefinition it ->
+          new RangeDefinition(
+                  type(it.subtype()),
+                  identity(it.range()),
+                  identity(it.multirange()),
+                  it.isMultirange())
+              .type();
       case RowType it ->
           SqlType.row(
               new RowType(
@@ -107,6 +115,10 @@ final class Renumbering {
               ? type
               : new SqlType(type.kind(), type.precision(), type.scale(), type(element));
     };
+  }
+
+  private RangeDefinition.Identity identity(RangeDefinition.Identity half) {
+    return new RangeDefinition.Identity(oid(half.oid()), oid(half.arrayOid()), half.name());
   }
 
   private DomainType domain(DomainType domain) {

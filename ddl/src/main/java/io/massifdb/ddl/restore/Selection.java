@@ -15,6 +15,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -135,6 +136,9 @@ public record Selection(
 
   private static void addOids(SqlType type, Set<Long> into) {
     into.add((long) type.catalogOid());
+    if (type.user() instanceof RangeDefinition range) {
+      into.add((long) range.multirange().oid());
+    }
     TypeParts.of(type).forEach(part -> addOids(part, into));
   }
 

@@ -1,6 +1,7 @@
 package io.massifdb.ddl.restore;
 
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -10,13 +11,18 @@ import java.util.List;
 final class TypeParts {
   private TypeParts() {}
 
-  /** The base of a domain, the element of an array or the fields of a row. */
+  /**
+   * The base of a domain, the element of an array, the fields of a row, or what a range type needs.
+   */
   static List<SqlType> of(SqlType type) {
     if (type.domain() != null) {
       return List.of(type.base());
     }
     if (type.isArray()) {
       return List.of(type.elementWithDomain());
+    }
+    if (type.user() instanceof RangeDefinition range) {
+      return List.of(range.isMultirange() ? range.twin().type() : range.subtype());
     }
     RowType row = type.row();
     return row == null ? List.of() : row.types();

@@ -22,6 +22,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.TypeChange;
@@ -188,6 +189,7 @@ public final class CollationDefinitions {
   private static boolean uses(SqlType type, Collation collation) {
     RowType row = type.row();
     return collation.equals(type.collation())
+        || (type.user() instanceof RangeDefinition range && uses(range.subtype(), collation))
         || (row != null && Each.any(row.types(), it -> uses(it, collation)));
   }
 

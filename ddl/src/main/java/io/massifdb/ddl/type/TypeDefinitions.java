@@ -2,6 +2,7 @@ package io.massifdb.ddl.type;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -12,6 +13,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.TypeChange;
@@ -27,6 +29,7 @@ public final class TypeDefinitions {
     return switch (change) {
       case TypeChange.CreateEnum create -> createEnum(create, context);
       case TypeChange.CreateComposite create -> createComposite(create, context);
+      case TypeChange.CreateRange create -> RangeTypes.create(create, context);
       case TypeChange.CreateDomain create -> Domains.create(create, context);
       case TypeChange.AddLabel add -> addLabel(add, context);
       case TypeChange.RenameLabel(var name, String label, String newLabel) ->
@@ -188,18 +191,21 @@ public final class TypeDefinitions {
   private static SchemaChange store(
       TypeDescriptor type, String name, long schemaId, String owner, DdlContext context) {
     String shown = shown(context.catalog().schema(schemaId).orElseThrow(), name);
-    DomainType domain = type.type().domain();
-    EnumType labels = type.type().labels();
-    RowType row = type.type().row();
     SqlType renamed =
-        domain != null
-            ? SqlType.domain(Domains.named(domain, shown))
-            : row != null
-                ? SqlType.row(row.withName(shown))
-                : SqlType.enumeration(java.util.Objects.requireNonNull(labels).withName(shown));
+        switch (type.type().user()) {
+          case DomainType domain -> SqlType.domain(Domains.named(domain, shown));
+          case RowType row -> SqlType.row(row.withName(shown));
+          case EnumType labels -> SqlType.enumeration(labels.withName(shown));
+          case RangeDefinition range -> range.withName(shown).type();
+          case null, default -> throw new AssertionError("not a user's type: " + type.name());
+        };
     DdlContext stored =
         context.with(context.catalog().with(type.with(name, schemaId, renamed, owner)));
-    return SchemaChange.of(TypeUses.replaced(stored.catalog(), type.type(), renamed));
+    CatalogSnapshot catalog = TypeUses.replaced(stored.catalog(), type.type(), renamed);
+    return SchemaChange.of(
+        renamed.user() instanceof RangeDefinition range
+            ? RangeTypes.renamed(range, catalog)
+            : catalog);
   }
 
   /** The type, and every column of it. */

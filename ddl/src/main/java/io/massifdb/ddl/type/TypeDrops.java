@@ -14,6 +14,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
@@ -60,10 +61,26 @@ public final class TypeDrops {
     if (drop.domain() && !type.isDomain()) {
       throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a domain");
     }
+    RangeTypes.requireIndependent(type);
     return withoutType(type, drop.cascade(), context);
   }
 
+  /** A range type and its multirange type go together. The type may be gone already. */
   public static SchemaChange withoutType(TypeDescriptor type, boolean cascade, DdlContext context) {
+    List<Long> ids =
+        type.type().user() instanceof RangeDefinition range
+            ? List.of(type.id(), (long) range.twin().own().oid())
+            : List.of(type.id());
+    SchemaChange change = SchemaChange.of(context.catalog());
+    for (long id : ids) {
+      if (change.catalog().relation(id).orElse(null) instanceof TypeDescriptor present) {
+        change = change.then(withoutOne(present, cascade, context.with(change.catalog())));
+      }
+    }
+    return change;
+  }
+
+  private static SchemaChange withoutOne(TypeDescriptor type, boolean cascade, DdlContext context) {
     List<TableDescriptor> tables = TypeUses.tables(type, context.catalog());
     List<TypeDescriptor> domains =
         context.catalog().types(type.databaseId()).stream()

@@ -13,6 +13,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserValues;
@@ -74,9 +75,16 @@ public final class TypeUses {
   private static ColumnDescriptor retyped(ColumnDescriptor column, SqlType type) {
     ColumnDescriptor changed = column.withType(type);
     String missing = column.missing();
-    return missing != null && !type.equals(column.type()) && (type.isEnum() || type.hasFields())
+    return missing != null
+            && !type.equals(column.type())
+            && (type.isEnum() || type.hasFields() || isOverEnum(type))
         ? changed.withMissing(UserValues.respelled(missing, column.type(), type))
         : changed;
+  }
+
+  private static boolean isOverEnum(SqlType type) {
+    RangeDefinition range = (type.isArray() ? type.elementType() : type).range();
+    return range != null && range.subtype().isEnum();
   }
 
   /** With the new definition wherever the old one stood. */
@@ -108,6 +116,9 @@ public final class TypeUses {
     DomainType domain = type.domain();
     if (domain != null && uses(domain.base(), before)) {
       return SqlType.domain(Domains.over(domain, replaced(domain.base(), before, after)));
+    }
+    if (type.user() instanceof RangeDefinition range) {
+      return range.withSubtype(replaced(range.subtype(), before, after)).type();
     }
     RowType row = type.row();
     if (row != null && domain == null && uses(type, before)) {
@@ -144,6 +155,7 @@ public final class TypeUses {
 
     return type.catalogOid() == used.catalogOid()
         || (type.domain() != null && uses(type.base(), used))
+        || (type.user() instanceof RangeDefinition range && uses(range.subtype(), used))
         || (type.user() instanceof RowType row
             && row.fields().stream().anyMatch(field -> uses(field.type(), used)))
         || (type.isArray() && uses(type.elementWithDomain(), used));

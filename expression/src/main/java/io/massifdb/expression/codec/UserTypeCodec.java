@@ -3,6 +3,7 @@ package io.massifdb.expression.codec;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
@@ -16,11 +17,16 @@ final class UserTypeCodec {
   private static final int DOMAIN = 2;
   private static final int ROW = 3;
   private static final int COLLATED = 190;
+  private static final int RANGE = 191;
 
   private UserTypeCodec() {}
 
   static boolean isNeeded(SqlType type) {
-    return type.collation() != null || type.user() != null || type.isEnum() || type.hasFields();
+    return type.collation() != null
+        || type.user() != null
+        || type.isEnum()
+        || type.hasFields()
+        || (type.isArray() && type.elementType().range() != null);
   }
 
   static void write(ByteWriter out, SqlType type) {
@@ -48,6 +54,10 @@ final class UserTypeCodec {
         out.writeByte(ROW);
         writeRow(out, row);
       }
+      case RangeDefinition range -> {
+        out.writeByte(RANGE);
+        writeRange(out, range);
+      }
       case UserType.DomainArray _ -> {
         out.writeByte(ARRAY);
         DatumCodec.writeType(out, type.elementWithDomain());
@@ -69,6 +79,10 @@ final class UserTypeCodec {
       case ARRAY -> SqlType.declaredArray(DatumCodec.readType(in));
       case DOMAIN -> SqlType.domain(readDomain(in));
       case ROW -> SqlType.row(readRow(in));
+      case RANGE ->
+          new RangeDefinition(
+                  DatumCodec.readType(in), readIdentity(in), readIdentity(in), in.readByte() != 0)
+              .type();
       case COLLATED ->
           DatumCodec.readType(in)
               .withCollation(
@@ -80,6 +94,20 @@ final class UserTypeCodec {
                       false));
       default -> throw ByteReader.corrupted();
     };
+  }
+
+  private static void writeRange(ByteWriter out, RangeDefinition range) {
+    DatumCodec.writeType(out, range.subtype());
+    for (RangeDefinition.Identity half : List.of(range.range(), range.multirange())) {
+      out.writeVarint(half.oid());
+      out.writeVarint(half.arrayOid());
+      out.writeString(half.name());
+    }
+    out.writeByte(range.isMultirange() ? 1 : 0);
+  }
+
+  private static RangeDefinition.Identity readIdentity(ByteReader in) {
+    return new RangeDefinition.Identity(in.readCount(), in.readCount(), in.readString());
   }
 
   private static void writeRow(ByteWriter out, RowType row) {

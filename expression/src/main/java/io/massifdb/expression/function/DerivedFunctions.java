@@ -5,6 +5,7 @@ import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.Function.Kind;
 import io.massifdb.expression.function.Function.Scalar;
 import io.massifdb.expression.function.Function.SetReturning;
+import io.massifdb.expression.range.RangeConstructors;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -48,7 +49,7 @@ final class DerivedFunctions {
   private DerivedFunctions() {}
 
   static boolean isOne(String name) {
-    return name.endsWith(ROWS) || name.endsWith(VARIADIC);
+    return name.equals(RangeConstructors.OF_USER) || name.endsWith(ROWS) || name.endsWith(VARIADIC);
   }
 
   /// The functions that follow from these.

@@ -11,8 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// What the polymorphic types of a signature stand for in one call: `anyelement` and `anyarray`
 /// share one element type exactly, `anycompatible` and `anycompatiblearray` the common type of the
 /// arguments.
-record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
-  private static final Polymorphism NONE = new Polymorphism(null, null);
+///
+/// @param ranges the range type behind `anyrange` and `anymultirange`
+/// @param compatibleRanges the same for `anycompatiblerange` and `anycompatiblemultirange`
+record Polymorphism(
+    @Nullable SqlType element,
+    @Nullable SqlType compatible,
+    @Nullable SqlType ranges,
+    @Nullable SqlType compatibleRanges) {
+  private static final Polymorphism NONE = new Polymorphism(null, null, null, null);
 
   /// Null when the actual types contradict each other.
   static @Nullable Polymorphism of(List<SqlType> declared, List<SqlType> actual) {
@@ -20,7 +27,8 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
       return NONE;
     }
     SqlType element = null;
-    boolean hasRange = false;
+    SqlType ranges = null;
+    SqlType compatibleRanges = null;
     List<SqlType> compatible = new ArrayList<>();
     for (int i = 0; i < actual.size(); i++) {
       SqlType from = actual.get(i);
@@ -36,12 +44,19 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
       }
       SqlType part = (isArray ? from.elementType() : from).withoutModifiers();
       if (isRange(kind)) {
-        RangeType ranges = RangeType.of(from);
-        if (ranges == null || ranges.isMultirange() != isMultirange(kind)) {
+        RangeType given = RangeType.of(from);
+        if (given == null || given.isMultirange() != isMultirange(kind)) {
           return null;
         }
-        hasRange = true;
-        part = ranges.subtype();
+        SqlType pair = RangeType.ofPair(from, false);
+        boolean exact = kind == TypeKind.ANYRANGE || kind == TypeKind.ANYMULTIRANGE;
+        SqlType before = exact ? ranges : compatibleRanges;
+        if (before != null && !before.sameKind(pair)) {
+          return null;
+        }
+        ranges = exact ? pair : ranges;
+        compatibleRanges = exact ? compatibleRanges : pair;
+        part = given.subtype().withCollation(null);
       }
       if (kind == TypeKind.ANYCOMPATIBLERANGE
           || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE
@@ -55,15 +70,21 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
       }
     }
     // The subtype alone does not say which range type is meant.
-    if (!hasRange && declared.stream().anyMatch(it -> isRange(it.kind()))) {
+    if (ranges == null
+        && compatibleRanges == null
+        && declared.stream().anyMatch(it -> isRange(it.kind()))) {
       return null;
     }
     boolean unknownEnum =
         element == null && declared.stream().anyMatch(it -> it.kind() == TypeKind.ANYENUM);
     SqlType common = compatible.isEmpty() ? null : CommonType.of(compatible);
-    return unknownEnum || (common == null && !compatible.isEmpty())
+    boolean widened =
+        compatibleRanges != null
+            && common != null
+            && !common.sameKind(RangeType.required(compatibleRanges).subtype().withCollation(null));
+    return unknownEnum || widened || (common == null && !compatible.isEmpty())
         ? null
-        : new Polymorphism(element, common);
+        : new Polymorphism(element, common, ranges, compatibleRanges);
   }
 
   private static boolean isRange(TypeKind kind) {
@@ -74,10 +95,9 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
     return kind == TypeKind.ANYMULTIRANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE;
   }
 
-  /// The declared type itself, to which nothing converts, when the subtype has no such ranges.
-  private static SqlType rangeOf(@Nullable SqlType subtype, SqlType declared) {
-    SqlType range = subtype == null ? null : RangeType.over(subtype, isMultirange(declared.kind()));
-    return range == null ? declared : range;
+  /// The declared type itself, to which nothing converts, when no range type is known.
+  private static SqlType rangeOf(@Nullable SqlType range, SqlType declared) {
+    return range == null ? declared : RangeType.ofPair(range, isMultirange(declared.kind()));
   }
 
   /// The type that an actual argument must have; literals alone count as text.
@@ -86,8 +106,8 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
       case ANY -> actual.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : actual;
       case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
       case ANYARRAY -> arrayOf(element, actual);
-      case ANYRANGE, ANYMULTIRANGE -> rangeOf(element, declared);
-      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
+      case ANYRANGE, ANYMULTIRANGE -> rangeOf(ranges, declared);
+      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatibleRanges, declared);
       case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
       case ANYCOMPATIBLEARRAY -> arrayOf(compatible, actual);
       default -> declared;
@@ -110,11 +130,11 @@ record Polymorphism(@Nullable SqlType element, @Nullable SqlType compatible) {
           element != null && element.isArray()
               ? element
               : SqlType.array(element == null ? SqlType.TEXT : element);
-      case ANYRANGE, ANYMULTIRANGE -> rangeOf(element, declared);
-      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatible, declared);
+      case ANYRANGE, ANYMULTIRANGE -> rangeOf(ranges, declared);
+      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatibleRanges, declared);
       case ARRAY ->
           isRange(declared.elementType().kind())
-              ? SqlType.array(rangeOf(element, declared.elementType()))
+              ? SqlType.array(rangeOf(ranges, declared.elementType()))
               : declared;
       case ANYCOMPATIBLEARRAY -> SqlType.array(compatible == null ? SqlType.TEXT : compatible);
       default -> declared;

@@ -21,7 +21,7 @@ public enum Ignored {
   SYNCHRONOUS_COMMIT(false, "Every commit waits for a majority of replicas."),
   COMMENT(false, "Comments are stored for tables, views, columns, indexes and constraints only."),
   LANGUAGE(false, "PL/pgSQL is built in."),
-  XML(false, "MassifDB has no XML type."),
+  XML(false, "MassifDB has no functions that produce XML."),
 
   LOCALE(true, "Text is sorted by code point and classified as in C.UTF-8."),
   QUOTING(true, "Names are quoted only where they need it."),

@@ -64,7 +64,7 @@ public final class IgnoredOptions {
           case "jit", "synchronize_seqscans" -> unless(isOff(value), Ignored.PLANNER_SETTING);
           case "synchronous_commit" ->
               unless(isOneOf(value, "on", "true", "yes", "1"), Ignored.SYNCHRONOUS_COMMIT);
-          case "xmloption" -> unless(isOneOf(value, "content"), Ignored.XML);
+
           case "default_tablespace" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
           case "default_table_access_method" ->
               unless(accessMethod(value).isEmpty(), Ignored.ACCESS_METHOD);

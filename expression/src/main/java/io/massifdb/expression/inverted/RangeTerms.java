@@ -1,10 +1,14 @@
 package io.massifdb.expression.inverted;
 
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.codec.KeyWriter;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.range.Range;
 import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -22,7 +26,7 @@ record RangeTerms(boolean exact) implements TermScheme {
 
   @Override
   public void terms(Object value, SqlType type, Consumer<byte[]> terms) {
-    List<Extent> extents = extents(value, type);
+    List<Extent> extents = extents(value, type, type);
     if (extents.isEmpty()) {
       terms.accept(EMPTY);
     }
@@ -41,28 +45,41 @@ record RangeTerms(boolean exact) implements TermScheme {
 
   @Override
   public void claims(Object value, SqlType type, Consumer<byte[]> terms) {
-    extents(value, type).stream().limit(RANGES_MAX).map(IntervalTree::forkTerm).forEach(terms);
+    extents(value, type, type).stream()
+        .limit(RANGES_MAX)
+        .map(IntervalTree::forkTerm)
+        .forEach(terms);
   }
 
   /// Of an element too.
-  private static List<Extent> extents(Object value, SqlType type) {
-    RangeType ranges = RangeType.of(type);
-    return ranges == null
-        ? List.of(new Extent(position(value), position(value)))
+  private static List<Extent> extents(Object value, SqlType type, SqlType column) {
+    RangeType ranges = RangeType.required(column);
+    return RangeType.of(type) == null
+        ? List.of(extent(ranges.point(value)))
         : ranges.ranges(value).stream().map(RangeTerms::extent).toList();
   }
 
   private static Extent extent(Range range) {
     Object lower = range.lower().value();
     Object upper = range.upper().value();
-    long low = lower == null ? Long.MIN_VALUE : position(lower);
-    long high = upper == null ? Long.MAX_VALUE : position(upper);
+    long low = lower == null ? Long.MIN_VALUE : position(lower, range.lower().subtype());
+    long high = upper == null ? Long.MAX_VALUE : position(upper, range.upper().subtype());
     boolean endsBefore = upper instanceof Long && !range.upper().inclusive() && low < high;
     return new Extent(low, endsBefore ? high - 1 : high);
   }
 
-  private static long position(Object bound) {
-    return bound instanceof Numeric number ? Extent.position(number.doubleValue()) : (Long) bound;
+  /// Of other values than numbers, the first eight bytes of their key, behind its tag.
+  private static long position(Object bound, SqlType subtype) {
+    return switch (bound) {
+      case Long number -> number;
+      case Double number -> Extent.position(number);
+      case Numeric number -> Extent.position(number.doubleValue());
+      default -> {
+        byte[] key = new KeyWriter().write(bound, new KeyColumn(subtype, false, false)).toBytes();
+        yield ByteBuffer.wrap(Arrays.copyOfRange(key, 1, 1 + Long.BYTES)).getLong()
+            ^ Long.MIN_VALUE;
+      }
+    };
   }
 
   @Override
@@ -73,7 +90,7 @@ record RangeTerms(boolean exact) implements TermScheme {
   @Override
   public TermQuery query(Operator operator, Object operand, EvaluationContext context) {
     String name = operator.nameWithColumnFirst();
-    List<Extent> extents = extents(operand, operator.operand());
+    List<Extent> extents = extents(operand, operator.operand(), operator.column());
     if (extents.isEmpty()) {
       return switch (name) {
         case "@>" -> TermQuery.ALL;

@@ -1,22 +1,27 @@
 package io.massifdb.expression.range;
 
-import io.massifdb.expression.value.Numeric;
+import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.type.SqlType;
 import org.jspecify.annotations.Nullable;
 
 /// One end of a range. Bounds are ordered by the place that they mark between values: `[5` and `5]`
 /// lie at 5, `5)` just before it and `(5` just behind it.
 ///
 /// @param value a datum of the subtype; null when the range has no end on this side
-public record Bound(@Nullable Object value, boolean inclusive, boolean lower)
+public record Bound(@Nullable Object value, SqlType subtype, boolean inclusive, boolean lower)
     implements Comparable<Bound> {
   public Bound {
     inclusive = inclusive && value != null;
   }
 
-  static int compareValues(Object left, Object right) {
+  static Bound none(boolean lower) {
+    return new Bound(null, SqlType.UNKNOWN, false, lower);
+  }
+
+  private int compareValues(Object left, Object right) {
     return left instanceof Long number
         ? number.compareTo((Long) right)
-        : ((Numeric) left).compareTo((Numeric) right);
+        : Comparisons.compare(left, right, subtype);
   }
 
   @Override
@@ -30,7 +35,7 @@ public record Bound(@Nullable Object value, boolean inclusive, boolean lower)
 
   /// The bound of what lies on the other side of this one.
   Bound opposite() {
-    return new Bound(value, !inclusive, !lower);
+    return new Bound(value, subtype, !inclusive, !lower);
   }
 
   /// Whether nothing lies between this upper bound and the lower one, and nothing in both.

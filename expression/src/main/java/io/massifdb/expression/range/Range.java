@@ -3,16 +3,10 @@ package io.massifdb.expression.range;
 /// The values between two bounds. Of a discrete subtype the bounds are `[a,b)`.
 public record Range(Bound lower, Bound upper) implements Comparable<Range> {
   /// From above all values to below all.
-  public static final Range EMPTY =
-      new Range(new Bound(null, false, false), new Bound(null, false, true));
+  public static final Range EMPTY = new Range(Bound.none(false), Bound.none(true));
 
   static Range between(Bound lower, Bound upper) {
     return lower.compareTo(upper) > 0 ? EMPTY : new Range(lower, upper);
-  }
-
-  /// The range of one value, to ask what contains it.
-  public static Range of(Object value) {
-    return new Range(new Bound(value, true, true), new Bound(value, true, false));
   }
 
   public boolean isEmpty() {

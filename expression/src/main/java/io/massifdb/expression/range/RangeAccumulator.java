@@ -4,7 +4,6 @@ import io.massifdb.expression.aggregate.BoxedAccumulator;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `range_agg`. A group's ranges are merged whenever their number has doubled, so that memory
@@ -23,7 +22,7 @@ final class RangeAccumulator extends BoxedAccumulator<RangeAccumulator.Gathered>
 
   RangeAccumulator(SqlType result) {
     this.result = result;
-    this.type = Objects.requireNonNull(RangeType.of(result));
+    this.type = RangeType.required(result);
   }
 
   @Override

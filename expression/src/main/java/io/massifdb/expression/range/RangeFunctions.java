@@ -9,10 +9,7 @@ import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -24,23 +21,15 @@ public final class RangeFunctions {
   private RangeFunctions() {}
 
   public static void register(FunctionRegistry registry) {
-    for (TypeKind kind : TypeKind.values()) {
-      if (kind.dataType() instanceof RangeType type) {
-        constructors(registry, kind.catalogName(), type);
-      }
-    }
+    RangeConstructors.register(registry);
     for (String left : BOTH) {
       bounds(registry, left);
       setOperators(registry, left);
       for (String right : BOTH) {
         tests(registry, "(" + left + "," + right + ") bool");
       }
-      registry.strict(
-          "@>(" + left + ",anyelement) bool",
-          (a, site) -> has(set(a, 0, site), Arguments.value(a, 1)));
-      registry.strict(
-          "<@(anyelement," + left + ") bool",
-          (a, site) -> has(set(a, 1, site), Arguments.value(a, 0)));
+      registry.strict("@>(" + left + ",anyelement) bool", (a, site) -> has(a, 0, site));
+      registry.strict("<@(anyelement," + left + ") bool", (a, site) -> has(a, 1, site));
       registry.mergeable(
           "range_agg(" + left + ") anymultirange", (_, result) -> new RangeAccumulator(result));
     }
@@ -60,7 +49,7 @@ public final class RangeFunctions {
   }
 
   private static RangeType type(SqlType type) {
-    return Objects.requireNonNull(RangeType.of(type));
+    return RangeType.required(type);
   }
 
   private static List<Range> set(@Nullable Object[] a, int index, CallSite site) {
@@ -71,55 +60,10 @@ public final class RangeFunctions {
     return RangeSets.hull(set(a, 0, site));
   }
 
-  private static boolean has(List<Range> set, Object value) {
-    Range point = Range.of(value);
-    return Each.any(set, range -> range.contains(point));
-  }
-
-  private static void constructors(FunctionRegistry registry, String name, RangeType type) {
-    if (type.isMultirange()) {
-      registry.strict(name + "() " + name, (_, _) -> type.datum(Range.EMPTY));
-      registry.lax(
-          name + "(variadic " + type.name(false) + ") " + name, (a, _) -> multirange(a, type));
-    } else {
-      String subtype = type.subtype().kind().catalogName();
-      registry.lax(
-          name + "(" + subtype + "," + subtype + ",text=) " + name, (a, _) -> range(a, type));
-    }
-  }
-
-  private static byte[] range(@Nullable Object[] a, RangeType type) {
-    if (a.length > 2 && a[2] == null) {
-      throw new SqlException(
-          SqlState.DATA_EXCEPTION, "range constructor flags argument must not be null");
-    }
-    String flags = a.length > 2 ? Arguments.text(a, 2) : "[)";
-    if (!List.of("[]", "[)", "(]", "()").contains(flags)) {
-      throw new SqlException(
-          SqlState.SYNTAX_ERROR,
-          "invalid range bound flags",
-          null,
-          "Valid values are \"[]\", \"[)\", \"(]\", and \"()\".");
-    }
-    return type.datum(
-        type.checked(
-            new Bound(a[0], flags.charAt(0) == '[', true),
-            new Bound(a[1], flags.charAt(1) == ']', false)));
-  }
-
-  private static @Nullable Object multirange(@Nullable Object[] a, RangeType type) {
-    if (a.length == 1) {
-      return a[0];
-    }
-    List<Range> ranges = new ArrayList<>();
-    for (Object range : a) {
-      if (range == null) {
-        throw new SqlException(
-            SqlState.NULL_VALUE_NOT_ALLOWED, "multirange values cannot contain null members");
-      }
-      ranges.addAll(type.ranges(range));
-    }
-    return type.datum(RangeSets.of(ranges));
+  /// Whether the argument of that index contains the other one.
+  private static boolean has(@Nullable Object[] a, int index, CallSite site) {
+    Range point = type(site.arguments().get(index)).point(Arguments.value(a, 1 - index));
+    return Each.any(set(a, index, site), range -> range.contains(point));
   }
 
   private static void bounds(FunctionRegistry registry, String type) {

@@ -54,8 +54,8 @@ final class RangeOrder implements KeyOrder {
 
   private Bound read(KeyReader in, long tag, boolean lower) {
     return tag == VALUE
-        ? new Bound(in.read(column()), in.readId() == 1, lower)
-        : new Bound(null, false, lower);
+        ? type.bound(in.read(column()), in.readId() == 1, lower)
+        : Bound.none(lower);
   }
 
   private KeyColumn column() {

@@ -73,7 +73,7 @@ final class RangeParser {
       throw malformed("Too many commas.");
     }
     return type.checked(
-        new Bound(value(lower), inclusive, true), new Bound(value(upper), close == ']', false));
+        type.bound(value(lower), inclusive, true), type.bound(value(upper), close == ']', false));
   }
 
   private @Nullable Object value(@Nullable String bound) {

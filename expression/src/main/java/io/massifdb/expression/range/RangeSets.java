@@ -53,7 +53,7 @@ final class RangeSets {
 
   private static List<Range> complement(List<Range> set) {
     List<Range> gaps = new ArrayList<>();
-    Bound from = new Bound(null, false, true);
+    Bound from = Bound.none(true);
     for (Range range : set) {
       if (range.lower().value() != null) {
         gaps.add(new Range(from, range.lower().opposite()));
@@ -63,7 +63,7 @@ final class RangeSets {
       }
       from = range.upper().opposite();
     }
-    gaps.add(new Range(from, new Bound(null, false, false)));
+    gaps.add(new Range(from, Bound.none(false)));
     return gaps;
   }
 }

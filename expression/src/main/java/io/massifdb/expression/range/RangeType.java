@@ -9,9 +9,12 @@ import io.massifdb.expression.codec.DatumCodec;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.DateTimes;
@@ -34,28 +37,50 @@ public final class RangeType implements DataType {
 
   private final SqlType subtype;
   private final boolean multirange;
+  private final boolean discrete;
   private final RangeOrder order = new RangeOrder(this);
 
-  private RangeType(SqlType subtype, boolean multirange) {
+  private RangeType(SqlType subtype, boolean multirange, boolean discrete) {
+    this.discrete = discrete;
     this.subtype = subtype;
     this.multirange = multirange;
   }
 
   public static RangeType ofRanges(SqlType subtype) {
-    return new RangeType(subtype, false);
+    return new RangeType(subtype, false, isDiscrete(subtype));
   }
 
   public static RangeType ofMultiranges(SqlType subtype) {
-    return new RangeType(subtype, true);
+    return new RangeType(subtype, true, isDiscrete(subtype));
+  }
+
+  /// Among the built-in range types; those of users have no canonical form.
+  private static boolean isDiscrete(SqlType subtype) {
+    return subtype.kind().isInteger() || subtype.kind() == TypeKind.DATE;
   }
 
   /// Null unless it is a range or a multirange.
   public static @Nullable RangeType of(SqlType type) {
+    RangeDefinition defined = type.range();
+    if (defined != null) {
+      return new RangeType(defined.subtype(), defined.isMultirange(), false);
+    }
     return type.kind().dataType() instanceof RangeType ranges ? ranges : null;
   }
 
-  /// The range or multirange type over a subtype; null when there is none.
-  public static @Nullable SqlType over(SqlType subtype, boolean multirange) {
+  public static RangeType required(SqlType type) {
+    return Objects.requireNonNull(of(type));
+  }
+
+  /// The range type or the multirange type of the pair to which a type belongs.
+  public static SqlType ofPair(SqlType type, boolean multirange) {
+    RangeDefinition defined = type.range();
+    return defined == null
+        ? over(required(type).subtype, multirange)
+        : (defined.isMultirange() == multirange ? defined : defined.twin()).type();
+  }
+
+  private static SqlType over(SqlType subtype, boolean multirange) {
     for (TypeKind kind : TypeKind.values()) {
       if (kind.dataType() instanceof RangeType it
           && it.multirange == multirange
@@ -63,7 +88,7 @@ public final class RangeType implements DataType {
         return SqlType.of(kind);
       }
     }
-    return null;
+    throw new AssertionError("no built-in ranges of " + subtype);
   }
 
   public SqlType subtype() {
@@ -99,11 +124,20 @@ public final class RangeType implements DataType {
     return out.toBytes();
   }
 
+  Bound bound(@Nullable Object value, boolean inclusive, boolean lower) {
+    return new Bound(value, subtype, inclusive, lower);
+  }
+
+  /// The range of one value, to ask what contains it.
+  public Range point(Object value) {
+    return new Range(bound(value, true, true), bound(value, true, false));
+  }
+
   /// The range between bounds that a user gave, in its canonical form.
   Range checked(Bound lower, Bound upper) {
     if (lower.value() != null
         && upper.value() != null
-        && Bound.compareValues(lower.value(), upper.value()) > 0) {
+        && Comparisons.compare(lower.value(), upper.value(), subtype) > 0) {
       throw new SqlException(
           SqlState.DATA_EXCEPTION,
           "range lower bound must be less than or equal to range upper bound");
@@ -114,11 +148,11 @@ public final class RangeType implements DataType {
   }
 
   private Bound canonical(Bound bound) {
-    if (!(bound.value() instanceof Long value) || bound.inclusive() == bound.lower()) {
+    if (!discrete || !(bound.value() instanceof Long value) || bound.inclusive() == bound.lower()) {
       return bound;
     }
     if (subtype.kind() == TypeKind.DATE && !DateTimes.isInfiniteDate(value)) {
-      return new Bound(DateTimes.checkedDate(value + 1), bound.lower(), bound.lower());
+      return bound(DateTimes.checkedDate(value + 1), bound.lower(), bound.lower());
     }
     if (!subtype.kind().isInteger()) {
       return bound;
@@ -126,7 +160,7 @@ public final class RangeType implements DataType {
     if (value == Long.MAX_VALUE) {
       throw Casts.integerOutOfRange(subtype);
     }
-    return new Bound(Casts.checkedInteger(value + 1, subtype), bound.lower(), bound.lower());
+    return bound(Casts.checkedInteger(value + 1, subtype), bound.lower(), bound.lower());
   }
 
   private static void write(ByteWriter out, Range range, Consumer<Object> values) {
@@ -147,11 +181,10 @@ public final class RangeType implements DataType {
     }
   }
 
-  private static Range read(int flags, Supplier<Object> values) {
+  private Range read(int flags, Supplier<Object> values) {
     return new Range(
-        new Bound(
-            (flags & NO_LOWER) != 0 ? null : values.get(), (flags & LOWER_INCLUSIVE) != 0, true),
-        new Bound(
+        bound((flags & NO_LOWER) != 0 ? null : values.get(), (flags & LOWER_INCLUSIVE) != 0, true),
+        bound(
             (flags & NO_UPPER) != 0 ? null : values.get(), (flags & UPPER_INCLUSIVE) != 0, false));
   }
 
@@ -179,26 +212,32 @@ public final class RangeType implements DataType {
             + (range.upper().inclusive() ? "]" : ")");
   }
 
-  /// Of what needs quotes, the text of a subtype has only blanks.
   private String text(Bound bound, EvaluationContext context) {
-    String text = bound.value() == null ? "" : TextFormat.format(bound.value(), subtype, context);
-    return text.contains(" ") ? '"' + text + '"' : text;
+    if (bound.value() == null) {
+      return "";
+    }
+    String text = TextFormat.format(bound.value(), subtype, context);
+    boolean plain =
+        !text.isEmpty()
+            && text.chars()
+                .noneMatch(c -> "\"\\()[],".indexOf(c) >= 0 || TextParser.isSpace((char) c));
+    return plain ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\"\"") + '"';
   }
 
   @Override
   public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
     if (!multirange) {
-      out.writeBytes(binary(range(value)));
+      out.writeBytes(binary(range(value), encoding));
       return;
     }
     List<Range> ranges = ranges(value);
     out.writeInt(ranges.size());
-    ranges.forEach(range -> writeCounted(out, binary(range)));
+    ranges.forEach(range -> writeCounted(out, binary(range, encoding)));
   }
 
-  private byte[] binary(Range range) {
+  private byte[] binary(Range range, TextEncoding encoding) {
     ByteWriter out = new ByteWriter(32);
-    write(out, range, value -> writeCounted(out, BinaryFormat.encode(value, subtype)));
+    write(out, range, value -> writeCounted(out, BinaryFormat.encode(value, subtype, encoding)));
     return out.toBytes();
   }
 
@@ -210,21 +249,22 @@ public final class RangeType implements DataType {
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
     if (!multirange) {
-      return datum(received(in));
+      return datum(received(in, encoding));
     }
     List<Range> ranges = new ArrayList<>();
     for (int count = in.readInt(); count > 0; count--) {
-      ranges.add(received(new ByteReader(in.readBytes(in.readInt()))));
+      ranges.add(received(new ByteReader(in.readBytes(in.readInt())), encoding));
     }
     return datum(RangeSets.of(ranges));
   }
 
-  private Range received(ByteReader in) {
+  private Range received(ByteReader in, TextEncoding encoding) {
     int flags = in.readByte();
     if ((flags & EMPTY) != 0) {
       return Range.EMPTY;
     }
-    Range given = read(flags, () -> BinaryFormat.decode(in.readBytes(in.readInt()), subtype));
+    Range given =
+        read(flags, () -> BinaryFormat.decode(in.readBytes(in.readInt()), subtype, encoding));
     return checked(given.lower(), given.upper());
   }
 
@@ -245,7 +285,7 @@ public final class RangeType implements DataType {
 
   /// Of the range type or of the multirange type of the pair.
   String name(boolean ofMultirange) {
-    return Objects.requireNonNull(over(subtype, ofMultirange)).kind().catalogName();
+    return over(subtype, ofMultirange).kind().catalogName();
   }
 
   @Override

@@ -62,6 +62,10 @@ public final class Casts {
     if (listed != null) {
       return listed;
     }
+    RangeDefinition range = from.range();
+    if (range != null && range.multirange().oid() == to.oid()) {
+      return Context.EXPLICIT;
+    }
     Context defined = UserCasts.context(from, to);
     if (defined != null) {
       return defined;
@@ -260,6 +264,7 @@ public final class Casts {
         switch (from.kind()) {
           case BOOLEAN -> (Boolean) value ? "true" : "false";
           case INET -> NetworkAddresses.format((byte[]) value, true);
+          case XML -> (String) value;
           case CHAR -> to.kind() == TypeKind.CHAR ? (String) value : stripBlanks((String) value);
           default ->
               from.kind() == TypeKind.INT4 && to.kind() == TypeKind.INTERNAL_CHAR

@@ -3,6 +3,7 @@ package io.massifdb.expression.type;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,12 +37,21 @@ public record DomainType(
 
   public SqlException nullNotAllowed() {
     return new SqlException(
-        SqlState.NOT_NULL_VIOLATION, "domain " + name + " does not allow null values");
+            SqlState.NOT_NULL_VIOLATION, "domain " + name + " does not allow null values")
+        .withSubject(subject(null));
   }
 
   public SqlException violated(Check check) {
     return new SqlException(
-        SqlState.CHECK_VIOLATION,
-        "value for domain " + name + " violates check constraint \"" + check.name() + "\"");
+            SqlState.CHECK_VIOLATION,
+            "value for domain " + name + " violates check constraint \"" + check.name() + "\"")
+        .withSubject(subject(check.name()));
+  }
+
+  /// The name has its schema unless that is `public`.
+  private SqlException.Subject subject(@Nullable String constraint) {
+    List<String> parts = Quoting.parseIdentifier(name);
+    return new SqlException.Subject(
+        parts.size() > 1 ? parts.getFirst() : "public", null, null, constraint, parts.getLast());
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.expression.type;
 
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.value.IntervalFields;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,6 +161,10 @@ public record SqlType(
     if (row != null && row.isNamed()) {
       return row.oid();
     }
+    RangeDefinition range = range();
+    if (range != null) {
+      return range.own().oid();
+    }
     EnumType labels = labels();
     return labels == null ? kind.oid() : labels.oid();
   }
@@ -178,7 +183,7 @@ public record SqlType(
     return switch (user) {
       case EnumType labels -> labels;
       case DomainType domain -> domain.base().labels();
-      case RowType _, UserType.Name _, UserType.DomainArray _ -> null;
+      case RowType _, RangeDefinition _, UserType.Name _, UserType.DomainArray _ -> null;
       case null -> null;
     };
   }
@@ -188,6 +193,13 @@ public record SqlType(
     return user instanceof DomainType domain
         ? domain.base().row()
         : user instanceof RowType row ? row : null;
+  }
+
+  /// Of a user's range or multirange type, or of a domain over one; else null.
+  public @Nullable RangeDefinition range() {
+    return user instanceof DomainType domain
+        ? domain.base().range()
+        : user instanceof RangeDefinition range ? range : null;
   }
 
   public @Nullable DomainType domain() {
@@ -221,6 +233,10 @@ public record SqlType(
     RowType row = row();
     if (row != null && row.isNamed()) {
       return row.arrayOid();
+    }
+    RangeDefinition range = range();
+    if (range != null) {
+      return range.own().arrayOid();
     }
     EnumType labels = labels();
     return labels == null ? kind.arrayOid() : labels.arrayOid();
@@ -365,7 +381,7 @@ public record SqlType(
     if (stated != null && !stated.isByCodePoints()) {
       return stated.order(kind == TypeKind.CHAR);
     }
-    DataType own = kind.dataType();
+    DataType own = range() == null ? kind.dataType() : RangeType.of(this);
     return own == null ? null : own.order();
   }
 
@@ -438,7 +454,9 @@ public record SqlType(
     if (row != null && otherRow != null) {
       return row.oid() == otherRow.oid();
     }
-    return kind == other.kind && Objects.equals(collation(), other.collation());
+    return kind == other.kind
+        && Objects.equals(collation(), other.collation())
+        && (range() == null || oid() == other.oid());
   }
 
   /// The text of an enum's value.

@@ -7,15 +7,18 @@ import static io.massifdb.expression.type.TypeKind.Representation.OBJECT;
 
 import io.massifdb.expression.bit.BitType;
 import io.massifdb.expression.citext.CitextType;
+import io.massifdb.expression.function.network.Macaddr8Type;
 import io.massifdb.expression.geometry.ShapeType;
 import io.massifdb.expression.hstore.HstoreType;
 import io.massifdb.expression.ltree.LtreeType;
 import io.massifdb.expression.money.MoneyType;
+import io.massifdb.expression.range.DefinedRanges;
 import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.search.TsQueryType;
 import io.massifdb.expression.search.TsVectorType;
 import io.massifdb.expression.type.DataType.Datum;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.expression.xml.XmlType;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +73,8 @@ public enum TypeKind {
   ACLITEM(1033, 1034, "aclitem", "aclitem", 'U', false, 12, BYTES),
   BIT(1560, 1561, "bit", 'V', -1, BitType::new),
   VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, BitType::new),
+  MACADDR8(774, 775, "macaddr8", 'U', 8, Macaddr8Type::new),
+  XML(142, 143, "xml", 'U', -1, Datum.TEXT, XmlType::new),
   MONEY(790, 791, "money", 'N', 8, Datum.LONG, MoneyType::new),
   INT4RANGE(3904, 3905, "int4range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT4)),
   INT8RANGE(3926, 3927, "int8range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT8)),
@@ -89,6 +94,9 @@ public enum TypeKind {
       4533, 6152, "tsmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMP)),
   TSTZMULTIRANGE(
       4534, 6153, "tstzmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMPTZ)),
+  /// A user's: which one, [SqlType#range] says.
+  RANGE(0, 0, "anyrange", 'R', -1, DefinedRanges::new),
+  MULTIRANGE(0, 0, "anymultirange", 'R', -1, DefinedRanges::new),
   POINT(600, 1017, "point", 'G', 16, ShapeType::new),
   LSEG(601, 1018, "lseg", 'G', 32, ShapeType::new),
   PATH(602, 1019, "path", 'G', -1, ShapeType::new),

@@ -4,7 +4,7 @@ import java.util.List;
 
 /// What a [SqlType] has beyond its kind when it is not one of the system's.
 public sealed interface UserType
-    permits EnumType, DomainType, RowType, UserType.Name, UserType.DomainArray {
+    permits EnumType, RangeDefinition, DomainType, RowType, UserType.Name, UserType.DomainArray {
   /// An array whose elements meet the conditions of a domain. To all but a conversion it is an
   /// array of the type below.
   record DomainArray(DomainType element) implements UserType {

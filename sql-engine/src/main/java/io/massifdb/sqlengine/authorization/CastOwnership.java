@@ -28,7 +28,7 @@ record CastOwnership(DdlContext context) {
   }
 
   private boolean owns(SqlType type) {
-    return (type.kind() == TypeKind.ENUM || type.row() != null)
+    return (type.kind() == TypeKind.ENUM || type.range() != null || type.row() != null)
         && context.catalog().types(context.databaseId()).stream()
             .anyMatch(it -> it.id() == type.catalogOid() && context.rights().owns(it.owner()));
   }

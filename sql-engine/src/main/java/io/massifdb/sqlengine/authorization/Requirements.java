@@ -305,6 +305,10 @@ final class Requirements {
     switch (change) {
       case TypeChange.CreateEnum it -> create(it.name(), false);
       case TypeChange.CreateComposite it -> create(it.name(), false);
+      case TypeChange.CreateRange it -> {
+        create(it.name(), false);
+        Optional.ofNullable(it.multirangeName()).ifPresent(name -> create(name, false));
+      }
       case TypeChange.CreateDomain it -> create(it.name(), false);
       case TypeChange.AddLabel it -> ownType(it.name());
       case TypeChange.RenameLabel it -> ownType(it.name());

@@ -66,6 +66,10 @@ final class CallPrinter {
     if (special != null) {
       return new Printed(special, Shape.CALL);
     }
+    if (printer.resolutions.isConstructor(call)) {
+      return new Printed(
+          printer.objects.of(printer.type(call)) + "(" + arguments(call) + ")", Shape.CALL);
+    }
     RoutineDescriptor routine = printer.resolutions.routine(call);
     boolean keyword = routine == null && KEYWORDS.contains(name);
     StringBuilder text =

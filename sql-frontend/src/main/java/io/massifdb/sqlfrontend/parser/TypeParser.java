@@ -36,11 +36,10 @@ final class TypeParser {
       in.expect(RPAREN);
       return new Statement.DefineType(new TypeChange.CreateComposite(name, fields));
     }
-    if (!in.accept("enum")) {
-      throw in.word(1, "range")
-          ? in.unsupported("CREATE TYPE of a range", kind)
-          : in.syntaxError(in.peek(1));
+    if (in.accept("range")) {
+      return new Statement.DefineType(RangeTypeParser.read(name, statements));
     }
+    in.expect("enum");
     in.expect(LPAREN);
     List<String> labels = new ArrayList<>();
     if (!in.at(RPAREN)) {

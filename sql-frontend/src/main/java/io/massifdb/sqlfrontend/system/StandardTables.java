@@ -55,6 +55,7 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicies;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgPolicy;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgPreparedStatements;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgProc;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgRange;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgRewrite;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgRoles;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgSequence;
@@ -170,7 +171,7 @@ final class StandardTables {
         new FixedTable("pg_amop"),
         new FixedTable("pg_am"),
         new PgCollation(),
-        new FixedTable("pg_range"),
+        new PgRange(),
         new FixedTable("pg_language"),
         new FixedTable("pg_tablespace"));
   }

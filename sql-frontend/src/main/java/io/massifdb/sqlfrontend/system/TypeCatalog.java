@@ -1,7 +1,9 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
@@ -74,6 +76,17 @@ public final class TypeCatalog {
     if (type.row() != null && type.domain() == null) {
       return new PgType(type.oid(), name, -1, false, "d", "x", 0, "C");
     }
+    if (user instanceof RangeDefinition range) {
+      return new PgType(
+          type.oid(),
+          name,
+          -1,
+          false,
+          of(range.subtype()).alignment().equals("d") ? "d" : "i",
+          "x",
+          0,
+          "R");
+    }
     if (type.domain() == null) {
       return new PgType(type.oid(), name, 4, true, "i", "p", 0, "E");
     }
@@ -100,9 +113,23 @@ public final class TypeCatalog {
   /// The btree operator class that an index over this type uses.
   public static long operatorClass(SqlType type) {
     long oid = type.kind() == TypeKind.VARCHAR ? TEXT : type.oid();
+    RangeType ranges = RangeType.of(type);
+    if (ranges != null) {
+      oid = (ranges.isMultirange() ? TypeKind.ANYMULTIRANGE : TypeKind.ANYRANGE).oid();
+    }
     boolean isEnum = type.kind() == TypeKind.ENUM;
     Long exact = DEFAULT_CLASS.get(type.isArray() ? ANYARRAY : isEnum ? ANYENUM : oid);
     return exact == null ? DEFAULT_CLASS.getOrDefault(TEXT, 0L) : exact;
+  }
+
+  public static String operatorClassName(SqlType type) {
+    Long oid = operatorClass(type);
+    int name = ordinal(OPERATOR_CLASSES, "opcname");
+    return OPERATOR_CLASSES.content().stream()
+        .filter(row -> oid.equals(row.getFirst()))
+        .map(row -> String.valueOf(row.get(name)))
+        .findFirst()
+        .orElse("");
   }
 
   public static int ordinal(FixedTable table, String column) {

@@ -27,6 +27,23 @@ public sealed interface TypeChange {
     }
   }
 
+  /// CREATE TYPE ... AS RANGE.
+  ///
+  /// @param hasDifference whether `subtype_diff` is given
+  record CreateRange(
+      SqlIdentifier name,
+      SqlType subtype,
+      @Nullable String collation,
+      @Nullable SqlIdentifier multirangeName,
+      @Nullable String operatorClass,
+      boolean hasDifference)
+      implements TypeChange {
+    @Override
+    public String tag() {
+      return "CREATE TYPE";
+    }
+  }
+
   /// @param options by their names in lower case; `from` for the collation that is copied
   record CreateCollation(SqlIdentifier name, boolean ifNotExists, Map<String, String> options)
       implements TypeChange {

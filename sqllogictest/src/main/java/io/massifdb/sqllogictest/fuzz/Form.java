@@ -12,6 +12,8 @@ enum Form {
   ROUTINES,
   /** A change and a query of a partitioned table. */
   PARTITIONS,
+  /** Queries over ranges, bit strings, money, boxes and collated strings. */
+  TYPES,
   /** Whole rows and their expansion, as in {@code (r).*}. */
   RECORDS,
   /** Calls of {@code nextval}, which are counted afterwards. */

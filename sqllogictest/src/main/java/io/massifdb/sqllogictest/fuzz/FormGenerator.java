@@ -45,6 +45,7 @@ final class FormGenerator {
           case INVERTED_INDEXES -> new InvertedIndexForm(choices).statements();
           case POLICIES -> new PolicyForm(choices, queries, table, tables).statements();
           case ROUTINES -> new RoutineForm(choices, queries, table, row).statements();
+          case TYPES -> new TypeForm(choices).statements();
           case RECORDS -> records();
           case TRIGGERS -> new TriggerForm(choices).statements();
           case PARTITIONS -> new PartitionForm(choices, queries, table).statements();

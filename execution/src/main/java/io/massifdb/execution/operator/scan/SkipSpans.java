@@ -39,13 +39,18 @@ final class SkipSpans {
         return spans;
       }
       Object value = KeyCodec.decode(first.bytes(), index.keyColumns().subList(0, 1))[0];
+      Key prefix = index.keyOf(Collections.<@Nullable Object>singletonList(value));
+      if (!first.startsWith(prefix)) {
+        // The key of a nondeterministic collation does not give a string back.
+        break;
+      }
       branch.set(
           0,
           value == null
               ? new ColumnSpan.Null()
               : new ColumnSpan.Points(List.of(new Constant(value, type))));
       spans.addAll(encoder.spans(SpanTemplate.of(branch)));
-      from = index.keyOf(Collections.<@Nullable Object>singletonList(value)).prefixEnd();
+      from = prefix.prefixEnd();
       if (from.compareTo(end) >= 0) {
         return spans;
       }

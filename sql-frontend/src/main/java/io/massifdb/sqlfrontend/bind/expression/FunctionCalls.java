@@ -59,6 +59,10 @@ final class FunctionCalls {
     // JDBC's `{? = call f(?)}` has a parameter of type void for the result.
     arguments.removeIf(
         it -> it.source() instanceof Expr.Parameter && it.type().equals(SqlType.VOID));
+    RexNode range = RangeConstructorCalls.bind(call, arguments, expressions);
+    if (range != null) {
+      return range;
+    }
     String name = name(call, arguments);
     if (call.has(Expr.Call.Flag.WITHIN_GROUP)) {
       return new AggregateCalls(expressions, call).withinGroup(arguments);

@@ -30,6 +30,7 @@ public final class Resolutions {
 
   private final IdentityHashMap<Expr, RoutineDescriptor> routines = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Expr> meanings = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, Boolean> constructors = new IdentityHashMap<>();
   private final Set<Long> groupedKeys = new LinkedHashSet<>();
 
   public Resolutions() {
@@ -127,6 +128,15 @@ public final class Resolutions {
 
   public void noteMeaning(Expr name, Expr meaning) {
     put(meanings, name, meaning);
+  }
+
+  /// Whether a call has the name of the user's range type that it gives.
+  public boolean isConstructor(Expr call) {
+    return constructors.containsKey(call);
+  }
+
+  public void noteConstructor(Expr call) {
+    put(constructors, call, true);
   }
 
   /// The oids of the primary keys that let a grouped query read other columns of their tables.

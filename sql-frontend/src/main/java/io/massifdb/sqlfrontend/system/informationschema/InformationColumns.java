@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeMeasures;
@@ -91,9 +92,12 @@ public final class InformationColumns extends ListedTable {
     if (type.isArray()) {
       return "ARRAY";
     }
-    return type.kind() == TypeKind.ENUM || Extension.of(type) != null
-        ? "USER-DEFINED"
-        : type.kind().sqlName();
+    boolean defined =
+        type.kind() == TypeKind.ENUM
+            || type.range() != null
+            || (type.base().user() instanceof RowType row && row.isNamed())
+            || Extension.of(type) != null;
+    return defined ? "USER-DEFINED" : type.kind().sqlName();
   }
 
   /// The type itself (below a domain), and the domain.

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -54,6 +55,8 @@ public final class PgDepend extends ListedTable {
     RowType row = type.type().row();
     if (domain != null) {
       addPart(rows, type, domain.base());
+    } else if (type.type().user() instanceof RangeDefinition range) {
+      addPart(rows, type, range.isMultirange() ? range.twin().type() : range.subtype());
     } else if (row != null) {
       row.fields().forEach(field -> addPart(rows, type, field.type()));
     }

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
@@ -28,6 +29,8 @@ public final class PgType extends ListedTable {
   private static final long RECORD_OUT = 2291;
   private static final long RECORD_RECV = 2402;
   private static final long RECORD_SEND = 2403;
+  private static final long RANGE_IN = 3834;
+  private static final long MULTIRANGE_IN = 4231;
   private static final long DOMAIN_IN = 2597;
   private static final long DOMAIN_RECV = 2598;
 
@@ -65,6 +68,14 @@ public final class PgType extends ListedTable {
           .set("typoutput", RECORD_OUT)
           .set("typreceive", RECORD_RECV)
           .set("typsend", RECORD_SEND);
+    } else if (type.user() instanceof RangeDefinition range) {
+      // The four functions have consecutive oids.
+      long first = range.isMultirange() ? MULTIRANGE_IN : RANGE_IN;
+      row.set("typtype", range.isMultirange() ? "m" : "r")
+          .set("typinput", first)
+          .set("typoutput", first + 1)
+          .set("typreceive", first + 2)
+          .set("typsend", first + 3);
     } else if (domain == null) {
       row.set("typinput", ENUM_IN)
           .set("typoutput", ENUM_OUT)

@@ -1,0 +1,78 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.range.RangeConstructors;
+import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.RangeDefinition;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// A call that has the name of a user's range or multirange type, and makes a value of it.
+final class RangeConstructorCalls {
+  private RangeConstructorCalls() {}
+
+  /// Null unless the name is that of such a type, and the arguments fit.
+  static @Nullable RexNode bind(
+      Expr.Call call, List<Value> arguments, ExpressionBinder expressions) {
+    Binding binding = expressions.binding();
+    TypeDescriptor type = find(call, binding.context());
+    if (type == null || !(type.type().user() instanceof RangeDefinition definition)) {
+      return null;
+    }
+    List<SqlType> wanted = parameters(definition, call);
+    if (wanted.size() != arguments.size()) {
+      return null;
+    }
+    for (int i = 0; i < wanted.size(); i++) {
+      if (!Casts.isImplicit(arguments.get(i).type(), wanted.get(i))) {
+        return null;
+      }
+    }
+    FunctionCalls.requirePlain(call);
+    if (call.name().size() > 1) {
+      expressions.scope().access().uses(type.schemaId());
+    }
+    binding.resolutions().noteConstructor(call);
+    List<RexNode> operands = new ArrayList<>(expressions.coercion().implicit(arguments, wanted));
+    operands.addFirst(binding.nullOf(type.type()));
+    Function function =
+        FunctionLibrary.functions(RangeConstructors.OF_USER).get(arguments.isEmpty() ? 0 : 1);
+    return binding.call(type.type(), true, new ResolvedOperator(function), operands);
+  }
+
+  private static @Nullable TypeDescriptor find(Expr.Call call, BindContext context) {
+    if (call.name().size() == 1 && !FunctionLibrary.functions(call.simpleName()).isEmpty()) {
+      return null;
+    }
+    return CatalogNames.relation(
+                    call.name(), context.catalog(), context.databaseId(), context.searchPath())
+                .orElse(null)
+            instanceof TypeDescriptor type
+        ? type
+        : null;
+  }
+
+  private static List<SqlType> parameters(RangeDefinition definition, Expr.Call call) {
+    int count = call.arguments().size();
+    if (definition.isMultirange()) {
+      SqlType range = definition.twin().type();
+      return call.has(Expr.Call.Flag.VARIADIC)
+          ? List.of(SqlType.array(range))
+          : Collections.nCopies(count, range);
+    }
+    SqlType bound = definition.subtype();
+    return count == 3 ? List.of(bound, bound, SqlType.TEXT) : List.of(bound, bound);
+  }
+}

@@ -1,0 +1,37 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.type.RangeDefinition;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.FixedTable;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
+
+/// `pg_catalog.pg_range`.
+public final class PgRange extends ListedTable {
+  private static final FixedTable BUILT_IN = new FixedTable("pg_range");
+
+  public PgRange() {
+    super("pg_range");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    rows.addAll(BUILT_IN.content());
+    for (TypeDescriptor type : database.types()) {
+      if (type.type().user() instanceof RangeDefinition range && !range.isMultirange()) {
+        SqlType subtype = range.subtype();
+        rows.add()
+            .set("rngtypid", type.id())
+            .set("rngsubtype", subtype.catalogOid())
+            .set("rngmultitypid", range.multirange().oid())
+            .set(
+                "rngcollation",
+                database.collations().oid(subtype, TypeCatalog.of(subtype).collation()))
+            .set("rngsubopc", TypeCatalog.operatorClass(subtype));
+      }
+    }
+  }
+}
