@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// tree. It is never NULL.
 public final class PartitionConstraint {
 
+  private static final String ANY = "true";
+
   private final TableDescriptor parent;
   private final List<SqlType> types;
   private final List<String> keys;
@@ -60,7 +62,8 @@ public final class PartitionConstraint {
     return switch (bound) {
       case PartitionBound.Default _ -> rest();
       case PartitionBound.In in -> in(in.values());
-      case PartitionBound.Range range -> notNull() + " AND " + range(range);
+      case PartitionBound.Range range ->
+          range(range).equals(ANY) ? notNull() : notNull() + " AND " + range(range);
       case PartitionBound.Hash hash ->
           "pg_catalog.satisfies_hash_partition('%d'::oid, %d, %d, %s)"
               .formatted(parent.id(), hash.modulus(), hash.remainder(), String.join(", ", keys));
@@ -123,7 +126,7 @@ public final class PartitionConstraint {
     if (range.to().get(column).limit() == PartitionBound.Limit.VALUE) {
       parts.add(beyond(range.to(), column, "<"));
     }
-    return parts.isEmpty() ? "true" : String.join(" AND ", parts);
+    return parts.isEmpty() ? ANY : String.join(" AND ", parts);
   }
 
   /// That the key, from a column on, lies on the inner side of one end of a range.

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
@@ -184,6 +186,20 @@ public final class PartitionScheme {
     }
     if (ofRest != NONE && (gaps || compare(covered, to) < 0)) {
       found.set(ofRest);
+    }
+    return found;
+  }
+
+  /// The partitions by list that have no values but these and NULL.
+  public BitSet listingOnly(List<Object> values) {
+    Set<Place> listed = new TreeSet<>(this::compare);
+    values.forEach(value -> listed.add(new Place(List.of(value), false)));
+    BitSet found = new BitSet();
+    found.set(0, ofRest == NONE ? partitions.size() : ofRest);
+    for (Extent extent : extents.values()) {
+      if (!listed.contains(extent.from)) {
+        found.clear(extent.partition);
+      }
     }
     return found;
   }

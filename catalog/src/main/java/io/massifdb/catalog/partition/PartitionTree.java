@@ -67,15 +67,30 @@ public final class PartitionTree {
   public static List<Integer> identity(TableDescriptor table, List<TableDescriptor> leaves) {
     Set<String> names = new TreeSet<>(Set.of(Partitioning.TABLE_OID, Partitioning.ROW_ID));
     for (TableDescriptor leaf : leaves) {
-      if (!leaf.hasImplicitKey()) {
-        leaf.primary().columnIds().forEach(id -> names.add(leaf.column(id).name()));
-      }
+      names.addAll(keyNames(leaf));
     }
     List<ColumnDescriptor> columns = table.publicColumns();
     return IntStream.range(0, columns.size())
         .filter(i -> names.contains(columns.get(i).name()))
         .boxed()
         .toList();
+  }
+
+  /// The columns of a partitioned table that show the storage key of one of its leaves.
+  public static List<String> keyNames(TableDescriptor leaf) {
+    return leaf.hasImplicitKey()
+        ? List.of(Partitioning.ROW_ID)
+        : Each.map(leaf.primary().columnIds(), id -> leaf.column(id).name());
+  }
+
+  /// The ids of the columns that tell the rows of a table apart. A partitioned table without a
+  /// primary key takes the keys of its leaves.
+  public static List<Integer> rowKey(CatalogSnapshot catalog, TableDescriptor table) {
+    if (!table.isPartitioned() || !table.hasImplicitKey()) {
+      return table.primary().columnIds();
+    }
+    List<ColumnDescriptor> columns = table.publicColumns();
+    return Each.map(identity(table, leaves(catalog, table)), place -> columns.get(place).id());
   }
 
   /// The ids that visible columns of a table have in a relative.

@@ -85,6 +85,13 @@ final class PartitionTriggers {
         null);
   }
 
+  private static boolean doesTheSame(Trigger one, Trigger other) {
+    return one.time() == other.time()
+        && one.forEachRow() == other.forEachRow()
+        && one.events().equals(other.events())
+        && one.action().equals(other.action());
+  }
+
   private static String moved(String reference, TableDescriptor from, TableDescriptor to) {
     if (reference.equals(StoredText.relation(from.id()))) {
       return StoredText.relation(to.id());
@@ -107,6 +114,17 @@ final class PartitionTriggers {
             table.isPartitioned()
                 ? "\"" + table.name() + "\" is a partitioned table"
                 : "ROW triggers with transition tables are not supported on partitions");
+      }
+    }
+    for (Trigger trigger : table.triggers().list()) {
+      if (parent != null
+          && PartitionTree.original(parent, trigger)
+              .filter(it -> !doesTheSame(trigger, clone(it, trigger.oid(), parent, table)))
+              .isPresent()) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            "trigger \"%s\" for relation \"%s\" is an internal or a child trigger"
+                .formatted(trigger.name(), table.name()));
       }
     }
     for (Trigger trigger : old.triggers().list()) {

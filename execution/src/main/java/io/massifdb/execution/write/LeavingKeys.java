@@ -53,6 +53,12 @@ final class LeavingKeys {
     }
   }
 
+  /// A row that an update takes to another partition.
+  void moved(@Nullable Object[] row) {
+    keys.add(primary.key(row));
+    deleted(row);
+  }
+
   /// The row itself is locked already.
   void deleted(@Nullable Object[] row) {
     referenced.forEach(index -> addEntry(index, row));

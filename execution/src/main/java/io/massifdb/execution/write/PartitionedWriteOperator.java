@@ -8,6 +8,8 @@ import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PartitionTarget;
@@ -185,6 +187,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
               RowRouter.groups(some, row -> targets == null || targets[row] == leaf ? 1 : 0);
           Batch leaving = byStaying.get(0);
           if (leaving != null) {
+            requireMovable(target);
+            lockLeaving(target, leaving);
             append(leaves.run(requireNonNull(target.delete()), leaving), moved);
           }
           Batch staying = byStaying.get(1);
@@ -195,6 +199,41 @@ public final class PartitionedWriteOperator extends WritingOperator {
     if (moved.size() > 0) {
       moveIn(update, moved.take());
     }
+  }
+
+  private void requireMovable(PartitionTarget target) {
+    if (target.pinnedBy() != null) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "cannot move tuple across partitions when a non-root ancestor of the source partition"
+                  + " is directly referenced in a foreign key")
+          .withDetail(
+              "A foreign key points to ancestor \"%s\" but not the root ancestor \"%s\"."
+                  .formatted(target.pinnedBy(), table.name()));
+    }
+  }
+
+  /// The rows were locked for an update, which admits those who refer to their keys.
+  private void lockLeaving(PartitionTarget target, Batch pairs) {
+    Batch old =
+        new Batch(
+            pairs.rowCount(),
+            Arrays.copyOfRange(pairs.columns(), width, 2 * width),
+            pairs.selection(),
+            pairs.size());
+    Expressions inLeaf = new Expressions(requireNonNull(target.insert()).row());
+    RowWrites rows =
+        new RowWrites(
+            new Batch(
+                old.rowCount(),
+                inLeaf.evaluate(old, context.evaluation()),
+                old.selection(),
+                old.size()));
+    LeavingKeys keys =
+        new LeavingKeys(
+            target.table(), requireNonNull(target.update()).referenced(), context.data());
+    IntStream.range(0, old.size()).forEach(i -> keys.moved(rows.row(i)));
+    keys.lock();
   }
 
   private void moveIn(Update update, Batch pairs) {

@@ -2,11 +2,13 @@ package io.massifdb.planner.access;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.join.LookupPaths;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Pruning;
+import io.massifdb.planner.plan.TimeBounds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class KeyFacts {
 
   private static Pruning overKeys(List<Expression> conjuncts, List<Expression> keys) {
     List<Pruning.Fact> facts = new ArrayList<>();
+    List<Expression> excluded = new ArrayList<>();
     List<List<Pruning>> alternatives = new ArrayList<>();
     for (Expression conjunct : conjuncts) {
       ColumnFact fact = ColumnFact.of(conjunct);
@@ -48,9 +51,62 @@ public final class KeyFacts {
       } else if (conjunct instanceof Expression.Or or) {
         alternatives.add(
             Each.map(or.operands(), it -> overKeys(ExpressionTree.conjuncts(it), keys)));
+      } else {
+        excluded.addAll(excluded(conjunct, keys.getFirst().type()));
+        facts.addAll(ofTimes(conjunct));
       }
     }
-    return new Pruning(facts, alternatives);
+    return new Pruning(facts, excluded, alternatives);
+  }
+
+  /// The values of `key <> value` and `key NOT IN (...)`.
+  private static List<Expression> excluded(Expression conjunct, SqlType key) {
+    Expression opposite =
+        switch (conjunct) {
+          case Expression.Not(Expression.In in) -> in;
+          case Expression.Call call
+              when call.function().name().equals("<>")
+                  && call.arguments().size() == 2
+                  && RoutineFunctions.idOf(call.function()) == 0 ->
+              ExpressionTree.hasColumns(call.arguments().getFirst())
+                  ? new Expression.In(
+                      call.arguments().getFirst(), List.of(call.arguments().getLast()))
+                  : new Expression.In(
+                      call.arguments().getLast(), List.of(call.arguments().getFirst()));
+          default -> null;
+        };
+    ColumnFact fact = opposite == null ? null : ColumnFact.of(opposite);
+    return fact != null
+            && fact.column() == FIRST_KEY
+            && fact.span() instanceof ColumnSpan.Points points
+            && Each.all(points.values(), it -> hasDatumsOf(it.type(), key))
+        ? points.values()
+        : List.of();
+  }
+
+  /// `day >= now() - interval '1 month'` compares the key after a cast to a finer type of time.
+  private static List<Pruning.Fact> ofTimes(Expression conjunct) {
+    ColumnFact fact =
+        ColumnFact.of(
+            ExpressionTree.transform(
+                conjunct,
+                node ->
+                    node instanceof Expression.Cast(Expression.Column column, SqlType type, _)
+                            && TimeBounds.converts(type, column.type())
+                        ? new Expression.Column(column.index(), type)
+                        : node));
+    if (fact == null || fact.column() < FIRST_KEY) {
+      return List.of();
+    }
+    int key = fact.column() - FIRST_KEY;
+    return switch (fact.span()) {
+      case ColumnSpan.Range range -> List.of(new Pruning.Fact(key, range));
+      case ColumnSpan.Points(List<Expression> values) when values.size() == 1 ->
+          List.of(
+              new Pruning.Fact(
+                  key, new ColumnSpan.Range(values.getFirst(), true, values.getFirst(), true)));
+      default -> List.of();
+    };
   }
 
   private static List<SqlType> valueTypes(ColumnSpan span) {

@@ -83,11 +83,11 @@ final class LeafWrites {
     return switch (whole) {
       case Insert insert ->
           new PartitionTarget(
-              layout, insert(insert.checks(), insert.conflict(), moves), null, null, null);
+              layout, insert(insert.checks(), insert.conflict(), moves), null, null, null, null);
       case Update update -> updating(update, moves);
       case Delete delete ->
           new PartitionTarget(
-              layout, null, null, delete(delete.input().columns(), 0, List.of()), null);
+              layout, null, null, delete(delete.input().columns(), 0, List.of()), null, null);
       case PhysicalPlan.PartitionedWrite _ -> throw new AssertionError("routed twice");
     };
   }
@@ -109,7 +109,7 @@ final class LeafWrites {
             concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),
             duties.only(it -> it.time() == Trigger.Time.AFTER));
     if (!moves) {
-      return new PartitionTarget(layout, null, update, null, null);
+      return new PartitionTarget(layout, null, update, null, null, null);
     }
     // For the foreign keys to the whole table, a row that moves is updated, not deleted.
     List<Long> updated =
@@ -124,7 +124,17 @@ final class LeafWrites {
         duties.mayChangeRows()
             ? new PartitionTarget.BeforeUpdate(
                 duties.only(it -> it.time() == Trigger.Time.BEFORE), fromParent, toParent)
-            : null);
+            : null,
+        referencedAncestor());
+  }
+
+  private @Nullable String referencedAncestor() {
+    return PartitionTree.ancestors(queries.catalog(), table).stream()
+        .takeWhile(it -> it.id() != parent.id())
+        .filter(it -> !queries.catalog().referencing(it.id()).isEmpty())
+        .map(TableDescriptor::name)
+        .findFirst()
+        .orElse(null);
   }
 
   /// @param moves whether ON CONFLICT may give a row the key of another leaf
@@ -136,13 +146,16 @@ final class LeafWrites {
                 ? Set.of(Trigger.Event.INSERT, Trigger.Event.UPDATE)
                 : Set.of(Trigger.Event.INSERT));
     List<RowCheck> checks = checks(ofParent);
-    if (moves || duties.mayChangeRows()) {
-      String refusal =
-          duties.mayChangeRows()
-              ? "moving row to another partition during a BEFORE FOR EACH ROW trigger is not"
-                  + " supported"
-              : "invalid ON UPDATE specification";
-      checks.addAll(RowChecks.ofPartition(table, layout, refusal, CheckKind.ROUTED, queries));
+    if (duties.only(this::isClone).mayChangeRows()) {
+      checks.addAll(
+          bound(
+              CheckKind.ROUTED,
+              "moving row to another partition during a BEFORE FOR EACH ROW trigger is not"
+                  + " supported"));
+    } else if (moves) {
+      checks.addAll(bound(CheckKind.ROUTED, "invalid ON UPDATE specification"));
+    } else if (duties.mayChangeRows()) {
+      checks.addAll(bound(CheckKind.PARTITION, ""));
     }
     return new Insert(
         conflict == null ? parentRow : concat(parentRow, parentRow),
@@ -156,6 +169,16 @@ final class LeafWrites {
         conflict == null ? null : conflict(conflict),
         conflict == null ? toParent : concat(toParent, replaced()),
         duties);
+  }
+
+  private boolean isClone(Trigger trigger) {
+    return PartitionTree.original(
+            requireNonNull(PartitionTree.parent(queries.catalog(), table)), trigger)
+        .isPresent();
+  }
+
+  private List<RowCheck> bound(CheckKind kind, String refusal) {
+    return RowChecks.ofPartition(table, layout, refusal, kind, queries);
   }
 
   /// The row that ON CONFLICT has replaced, all NULL when there was none.

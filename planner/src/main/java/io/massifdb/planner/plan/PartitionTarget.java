@@ -16,12 +16,15 @@ import org.jspecify.annotations.Nullable;
 /// @param delete over the input row, which it returns; of an UPDATE over `new row ++ input row`,
 ///   for the rows that move out
 /// @param before null unless triggers fire before a row is updated
+/// @param pinnedBy a table between the leaf and the statement's one that a foreign key refers to;
+///   it would take a row that moves for deleted
 public record PartitionTarget(
     TableLayout table,
     PhysicalPlan.@Nullable Insert insert,
     PhysicalPlan.@Nullable Update update,
     PhysicalPlan.@Nullable Delete delete,
-    @Nullable BeforeUpdate before) {
+    @Nullable BeforeUpdate before,
+    @Nullable String pinnedBy) {
   /// The BEFORE UPDATE triggers of the leaf. They are no duty of its plans, since the row that they
   /// leave decides where it goes.
   ///

@@ -5,6 +5,7 @@ import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionScheme.Place;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
@@ -19,13 +20,16 @@ import org.jspecify.annotations.Nullable;
 /// What conditions say of the key of one partitioned table, and so of the partitions to read.
 ///
 /// @param facts all of them hold
+/// @param excluded values that a key of one column does not have; with any of them it is not NULL
 /// @param alternatives of each list one holds
-public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
+public record Pruning(
+    List<Fact> facts, List<Expression> excluded, List<List<Pruning>> alternatives) {
   /// Beyond so many combinations of values, further columns of a key are not looked at.
   private static final int COMBINATIONS_MAX = 10_000;
 
   /// @param key the place of a column in the key
-  /// @param span its values have datums of the column's kind
+  /// @param span its values have datums of the column's kind, or are bounds as [TimeBounds] takes
+  ///   them
   public record Fact(int key, ColumnSpan span) {}
 
   /// Gives the value of an expression, or null when it is not known yet.
@@ -42,6 +46,14 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
     List<Fact> known = new ArrayList<>(around);
     known.addAll(facts);
     BitSet left = ofFacts(scheme, values, known);
+    if (!excluded.isEmpty() && scheme.strategy() == Partitioning.Strategy.LIST) {
+      left.andNot(
+          scheme.listingOnly(
+              excluded.stream()
+                  .flatMap(it -> Stream.ofNullable(values.of(it)))
+                  .flatMap(it -> Stream.ofNullable(it.value()))
+                  .toList()));
+    }
     for (List<Pruning> operands : alternatives) {
       BitSet any = new BitSet();
       operands.forEach(operand -> any.or(operand.partitions(scheme, values, known)));
@@ -168,21 +180,31 @@ public record Pruning(List<Fact> facts, List<List<Pruning>> alternatives) {
 
   private static BitSet within(
       List<Object> prefix, List<ColumnSpan.Range> ranges, PartitionScheme scheme, Values values) {
+    SqlType type = scheme.types().get(prefix.size());
     Place from = new Place(prefix, false);
     Place to = new Place(prefix, true);
     for (ColumnSpan.Range range : ranges) {
-      Place lower = place(prefix, range.lower(), !range.lowerInclusive(), values);
+      Place lower =
+          place(prefix, datum(range.lower(), type, false, values), !range.lowerInclusive());
       from = lower != null && scheme.compare(lower, from) > 0 ? lower : from;
-      Place upper = place(prefix, range.upper(), range.upperInclusive(), values);
+      Place upper = place(prefix, datum(range.upper(), type, true, values), range.upperInclusive());
       to = upper != null && scheme.compare(upper, to) < 0 ? upper : to;
     }
     return scheme.between(from, to);
   }
 
-  private static @Nullable Place place(
-      List<Object> prefix, @Nullable Expression bound, boolean after, Values values) {
+  private static @Nullable Object datum(
+      @Nullable Expression bound, SqlType key, boolean upper, Values values) {
     Expression.Constant constant = bound == null ? null : values.of(bound);
-    Object value = constant == null ? null : constant.value();
+    if (constant == null) {
+      return null;
+    }
+    return constant.value() instanceof Long micros && TimeBounds.converts(constant.type(), key)
+        ? TimeBounds.beyond(micros, key, upper)
+        : constant.value();
+  }
+
+  private static @Nullable Place place(List<Object> prefix, @Nullable Object value, boolean after) {
     return value == null
         ? null
         : new Place(Stream.concat(prefix.stream(), Stream.of(value)).toList(), after);

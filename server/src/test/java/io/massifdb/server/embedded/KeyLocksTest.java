@@ -31,10 +31,15 @@ class KeyLocksTest {
       run(
           connection,
           "CREATE TABLE IF NOT EXISTS parent (id int PRIMARY KEY, code int UNIQUE, balance int)",
+          "CREATE TABLE IF NOT EXISTS whole (id int PRIMARY KEY) PARTITION BY LIST (id)",
+          "CREATE TABLE IF NOT EXISTS one PARTITION OF whole FOR VALUES IN (1)",
+          "CREATE TABLE IF NOT EXISTS rest PARTITION OF whole DEFAULT",
           "CREATE TABLE IF NOT EXISTS child (id int REFERENCES parent, code int REFERENCES parent"
-              + " (code))",
+              + " (code), piece int REFERENCES whole)",
           "CREATE TABLE IF NOT EXISTS lone (id int PRIMARY KEY, balance int)",
           "DELETE FROM child",
+          "DELETE FROM whole",
+          "INSERT INTO whole VALUES (1)",
           "DELETE FROM parent",
           "INSERT INTO parent VALUES (1, 10, 0), (2, 20, 0)",
           "INSERT INTO lone VALUES (1, 0) ON CONFLICT DO NOTHING");
@@ -86,6 +91,9 @@ class KeyLocksTest {
           SERIALIZABLE; UPDATE parent SET code = 11 WHERE id = 1; INSERT INTO child VALUES (NULL, 10)
           READ COMMITTED; DELETE FROM parent WHERE id = 1; INSERT INTO child VALUES (NULL, 10)
           READ COMMITTED; INSERT INTO child VALUES (1); DELETE FROM parent WHERE id = 1
+          SERIALIZABLE; INSERT INTO child (piece) VALUES (1); UPDATE whole SET id = 2
+          READ COMMITTED; UPDATE whole SET id = 2; INSERT INTO child (piece) VALUES (1)
+          READ COMMITTED; INSERT INTO child (piece) VALUES (1); DELETE FROM one
           READ COMMITTED; INSERT INTO child VALUES (1); UPDATE parent SET id = 3 WHERE id = 1
           """)
   void theSecondOfARaceWaitsAndViolatesTheKey(String isolation, String first, String second)

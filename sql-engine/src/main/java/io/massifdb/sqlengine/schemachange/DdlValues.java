@@ -1,11 +1,14 @@
 package io.massifdb.sqlengine.schemachange;
 
+import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.execution.InternalExecutor;
@@ -29,8 +32,27 @@ record DdlValues(
 
     Object value =
         ownStatements.value(
-            "SELECT CAST((" + sql + ") AS " + type.sqlName() + ")", transaction.catalog());
+            "SELECT CAST((" + sql + ") AS " + name(type) + ")", transaction.catalog());
     return value == null ? null : TextFormat.format(value, type, EvaluationContext.NONE);
+  }
+
+  /** It means the type whatever the search path is. */
+  private String name(SqlType type) {
+    CatalogSnapshot catalog = transaction.catalog();
+    if (type.user() != null) {
+      return catalog
+          .relation(type.catalogOid())
+          .map(it -> StoredText.relation(it.id()))
+          .orElse(type.sqlName());
+    }
+    if (type.isArray()) {
+      return name(type.declaredElement()) + "[]";
+    }
+    Extension owner = Extension.of(type);
+    return owner == null
+        ? type.sqlName()
+        : new CatalogExtensions(catalog, session.databaseId()).qualifier(owner, List.of())
+            + type.sqlName();
   }
 
   @Override

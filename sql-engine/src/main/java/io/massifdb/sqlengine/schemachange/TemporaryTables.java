@@ -56,7 +56,8 @@ public final class TemporaryTables {
         switch (table.properties().onCommit()) {
           case KEEP -> {}
           case DELETE_ROWS ->
-              statements.runUnwatched("DELETE FROM " + Names.qualified(table, catalog), catalog);
+              statements.runUnwatched(
+                  "DELETE FROM ONLY " + Names.qualified(table, catalog), catalog);
           case DROP -> {
             CatalogSnapshot rest =
                 Dependencies.withoutRelation(table, true, contexts.of(transaction.catalog()));

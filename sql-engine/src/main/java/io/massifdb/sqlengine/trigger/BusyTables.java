@@ -2,10 +2,13 @@ package io.massifdb.sqlengine.trigger;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionConstraint;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -30,18 +33,40 @@ final class BusyTables {
    */
   void requireUnchanged(
       String command, CatalogSnapshot before, CatalogSnapshot after, Set<Long> pending) {
-    ids.forEach(id ->
-        require(id, command, before, after, "is being used by active queries in this session"));
+    for (long id : ids) {
+      before.table(id).ifPresent(table -> requireTree(table, command, before, after));
+    }
     pending.forEach(id -> require(id, command, before, after, "has pending trigger events"));
+  }
+
+  /** The statement also goes on routing rows to the partitions that it knows, by the old bounds. */
+  private static void requireTree(
+      TableDescriptor table, String command, CatalogSnapshot before, CatalogSnapshot after) {
+    String reason = "is being used by active queries in this session";
+    for (TableDescriptor old : PartitionTree.subtree(before, table)) {
+      require(old.id(), command, before, after, reason);
+      if (!old.partitioning().routesAs(after.table(old.id()).orElseThrow().partitioning())) {
+        throw inUse(command, old, reason);
+      }
+    }
+    if (!Objects.equals(
+        PartitionConstraint.of(before, table),
+        PartitionConstraint.of(after, after.table(table.id()).orElseThrow()))) {
+      throw inUse(command, table, reason);
+    }
+  }
+
+  private static SqlException inUse(String command, TableDescriptor table, String reason) {
+    return new SqlException(
+        SqlState.OBJECT_IN_USE,
+        "cannot %s \"%s\" because it %s".formatted(command, table.name(), reason));
   }
 
   private static void require(
       long id, String command, CatalogSnapshot before, CatalogSnapshot after, String reason) {
     TableDescriptor old = before.table(id).orElse(null);
     if (old != null && after.table(id).filter(it -> hasSameShape(old, it)).isEmpty()) {
-      throw new SqlException(
-          SqlState.OBJECT_IN_USE,
-          "cannot %s \"%s\" because it %s".formatted(command, old.name(), reason));
+      throw inUse(command, old, reason);
     }
   }
 

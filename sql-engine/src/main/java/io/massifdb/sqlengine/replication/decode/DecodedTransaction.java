@@ -188,7 +188,13 @@ public final class DecodedTransaction implements AutoCloseable {
     sink.accept(lsn, Messages.begin(commit), false);
     if (!truncated.isEmpty()) {
       for (TableShape shape : truncated) {
-        describe(shape, lsn, described, sink);
+        if (shape.isSentAsAncestor()) {
+          for (byte[] message : shape.sentAsDescription()) {
+            sink.accept(lsn, message, true);
+          }
+        } else {
+          describe(shape, lsn, described, sink);
+        }
       }
       sink.accept(
           lsn, Messages.truncate(truncated.stream().map(TableShape::table).toList()), false);

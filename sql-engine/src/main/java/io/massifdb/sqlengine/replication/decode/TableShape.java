@@ -35,6 +35,7 @@ final class TableShape {
   private final TableDescriptor descriptor;
   private final TableLayout layout;
   private final Messages.Table table;
+  private final List<byte[]> sentAsDescription;
   private final List<byte[]> description;
   private final int[] ordinals;
 
@@ -63,7 +64,19 @@ final class TableShape {
     }
     this.layout = TableLayout.of(descriptor, schema);
     this.table = new Messages.Table(sentAs, schema, columns, ReplicaIdentity.columnIds(descriptor));
-    this.description = messages.describe(table, catalog);
+    this.sentAsDescription = messages.describe(table, catalog);
+    this.description = new ArrayList<>(sentAsDescription);
+    if (sentAs.id() != descriptor.id()) {
+      // As in PostgreSQL, a partition is described too, though no row is sent under its name.
+      description.addAll(
+          messages.describe(
+              new Messages.Table(
+                  descriptor,
+                  catalog.schema(descriptor.schemaId()).orElseThrow().name(),
+                  descriptor.columns().stream().filter(columns::contains).toList(),
+                  table.keyIds()),
+              catalog));
+    }
     this.ordinals = columns.stream().mapToInt(it -> descriptor.ordinal(it.id())).toArray();
     for (Publication.Action action : Publication.Action.values()) {
       List<PublishedTable> sending =
@@ -106,6 +119,16 @@ final class TableShape {
   /** The messages that must precede the first row of this shape. */
   List<byte[]> description() {
     return description;
+  }
+
+  /** Whether it is a partition whose rows are sent under the name of an ancestor. */
+  boolean isSentAsAncestor() {
+    return table.descriptor().id() != descriptor.id();
+  }
+
+  /** The part of the description that concerns the table under whose name rows are sent. */
+  List<byte[]> sentAsDescription() {
+    return sentAsDescription;
   }
 
   KeySpan span() {

@@ -1,6 +1,9 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
@@ -15,6 +18,7 @@ import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,17 +43,44 @@ final class CursorCondition {
     }
     RexNode name = name(cursor, scope);
     List<RexNode> parts = new ArrayList<>();
-    for (int id : table.primary().columnIds()) {
+    for (int id : PartitionTree.rowKey(binding.context().catalog(), table)) {
       SqlType type = table.column(id).type();
       RexNode wanted =
           binding.call(
               type, new ResolvedOperator(keyPart(table, parts.size(), type)), List.of(name));
       RexNode own = row.get(table.publicColumns().indexOf(table.column(id))).read();
-      parts.add(new Comparisons(binding).binary("=", Value.of(own), Value.of(wanted), 0));
+      RexNode same = new Comparisons(binding).binary("=", Value.of(own), Value.of(wanted), 0);
+      parts.add(whereKey(same, table.column(id), table, row, binding));
     }
     return parts.size() == 1
         ? parts.getFirst()
         : binding.call(SqlType.BOOLEAN, SqlStdOperatorTable.AND, parts);
+  }
+
+  /// A column of one partition's key says nothing of a row in another, where it may be NULL or have
+  /// changed.
+  private static RexNode whereKey(
+      RexNode same,
+      ColumnDescriptor column,
+      TableDescriptor table,
+      List<Column> row,
+      Binding binding) {
+    if (!table.isPartitioned()
+        || !table.hasImplicitKey()
+        || column.name().equals(Partitioning.TABLE_OID)) {
+      return same;
+    }
+    ColumnDescriptor oid = table.column(Partitioning.TABLE_OID).orElseThrow();
+    Value own = Value.of(row.get(table.publicColumns().indexOf(oid)).read());
+    List<RexNode> ways = new ArrayList<>(List.of(same));
+    for (TableDescriptor leaf : PartitionTree.leaves(binding.context().catalog(), table)) {
+      if (!PartitionTree.keyNames(leaf).contains(column.name())) {
+        RexNode id = binding.rex().makeBigintLiteral(BigDecimal.valueOf(leaf.id()));
+        Value wanted = Value.of(binding.call(oid.type(), SqlStdOperatorTable.CAST, List.of(id)));
+        ways.add(new Comparisons(binding).binary("=", own, wanted, 0));
+      }
+    }
+    return ways.size() == 1 ? same : binding.call(SqlType.BOOLEAN, SqlStdOperatorTable.OR, ways);
   }
 
   /// In PL/pgSQL a variable holds it.

@@ -7,6 +7,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.catalog.routine.RoutineOptions.Volatility;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
@@ -23,6 +24,7 @@ import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -202,7 +204,11 @@ final class RoutineCalls {
     if (call.has(Expr.Call.Flag.ARGUMENTS)) {
       return packed(routine, inputs, result);
     }
-    RexNode inlined = new Inlining(binding, routine).of(inputs, result);
+    // What is stored must be immutable, and a body in the call's place would hide that it is not.
+    boolean refused =
+        expressions.scope().clause() == Clause.GENERATED
+            && routine.options().volatility() != RoutineOptions.Volatility.IMMUTABLE;
+    RexNode inlined = refused ? null : new Inlining(binding, routine).of(inputs, result);
     if (inlined != null) {
       return inlined;
     }

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Column;
@@ -41,7 +42,7 @@ public final class CursorKeys {
               > 1) {
         continue;
       }
-      for (int id : table.primary().columnIds()) {
+      for (int id : PartitionTree.rowKey(scope.binding().context().catalog(), table)) {
         Column column = entry.columns().get(table.publicColumns().indexOf(table.column(id)));
         keys.add(new Output(NAME, Value.of(column.read()), new Heading.Origin(table.id(), id)));
       }
