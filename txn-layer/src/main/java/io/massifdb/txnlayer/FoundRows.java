@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import java.util.HashSet;
 import java.util.Set;
@@ -40,7 +41,8 @@ final class FoundRows {
 
   /** Whether the check of a foreign key has nothing left to ask: no value, and no lock. */
   boolean suffices(Key key) {
-    return contains(key) && (!state.hasKeyLocks || state.locked.containsKey(key));
+    return contains(key)
+        && (state.presenceLock(1) == LockStrength.NONE || state.locked.containsKey(key));
   }
 
   /** As {@link #suffices}; if so, the row has to be there at the commit. */

@@ -43,7 +43,8 @@ final class PointReads {
   }
 
   List<Boolean> arePresent(List<Key> keys) {
-    return get(keys, new Spec(state.presenceLock(), WaitPolicy.WAIT, true, true)).stream()
+    LockStrength lock = state.presenceLock(keys.size());
+    return get(keys, new Spec(lock, WaitPolicy.WAIT, true, true)).stream()
         .map(Objects::nonNull)
         .toList();
   }

@@ -11,10 +11,10 @@ import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ final class ReadAhead {
 
   private final TransactionState state;
   private final Map<Key, Fetched> fetched = new LinkedHashMap<>();
-  private final Set<Key> unclaimedLocks = new LinkedHashSet<>();
+  private final NavigableSet<Key> unclaimedLocks = new TreeSet<>();
   private long bytes;
   private boolean active;
   private boolean kept;
@@ -74,8 +74,10 @@ final class ReadAhead {
       position = state.writeThrough.hasBegun() ? state.buffer.position() : 0;
     }
     active = true;
+    LockStrength onParents =
+        state.presenceLock(reads.stream().filter(KeyRead::presenceOnly).count());
     for (KeyRead asked : reads) {
-      LockStrength lock = asked.presenceOnly() ? state.presenceLock() : state.usable(asked.lock());
+      LockStrength lock = asked.presenceOnly() ? onParents : state.usable(asked.lock());
       KeyRead read = new KeyRead(asked.key(), lock, asked.presenceOnly());
       if (!isKnown(read)) {
         wanted.merge(read.key(), read.lock(), (a, b) -> a.compareTo(b) > 0 ? a : b);
@@ -216,7 +218,7 @@ final class ReadAhead {
     }
     for (KeySpan span : state.locked.values()) {
       if (!span.isPoint()) {
-        unclaimedLocks.removeIf(span::contains);
+        unclaimedLocks.subSet(span.start(), span.end()).clear();
       }
     }
     List<KeySpan> spans = unclaimedLocks.stream().map(KeySpan::of).toList();

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class TransactionState {
   private static final int LOCKED_MAX = 10_000;
 
+  /** Beyond so many parents, a bulk load leaves its foreign keys to the validation alone. */
+  private static final int KEY_SHARES_MAX = 1_000;
+
   final Gateway gateway;
 
   /** The node that knows whether the transaction is alive. */
@@ -95,6 +98,9 @@ final class TransactionState {
 
   /** Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. */
   boolean hasKeyLocks;
+
+  /** How many keys were locked KEY_SHARED that had no lock of the transaction. */
+  private int keyShares;
 
   /** Did the running statement read anything yet? */
   boolean statementHasRead;
@@ -354,6 +360,7 @@ final class TransactionState {
       onlyKeyShared.remove(span.start());
     } else if (!locked.containsKey(span.start())) {
       onlyKeyShared.add(span.start());
+      keyShares++;
     }
     locked.merge(span.start(), span, (old, now) -> old.end().compareTo(now.end()) >= 0 ? old : now);
     if (locked.size() > LOCKED_MAX) {
@@ -427,9 +434,11 @@ final class TransactionState {
         };
   }
 
-  /** What the check of a foreign key takes on the parent. */
-  LockStrength presenceLock() {
-    return hasKeyLocks ? LockStrength.KEY_SHARED : LockStrength.NONE;
+  /** What the check of a foreign key takes on so many parents. */
+  LockStrength presenceLock(long parents) {
+    return hasKeyLocks && keyShares + parents <= KEY_SHARES_MAX
+        ? LockStrength.KEY_SHARED
+        : LockStrength.NONE;
   }
 
   /**

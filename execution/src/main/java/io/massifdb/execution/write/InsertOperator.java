@@ -32,6 +32,9 @@ public final class InsertOperator extends WritingOperator {
   private final ChangedRows changed;
   private final GeneratedColumns generated;
 
+  /// Parents that are read ahead but not used would be read again after each flush of the writes.
+  private boolean checksEachBatch;
+
   public InsertOperator(
       Insert plan,
       Operator input,
@@ -60,7 +63,8 @@ public final class InsertOperator extends WritingOperator {
             ? null
             : new ConflictResolver(plan, conflict, update, references, changed, triggers, context);
     Consumer<Batch> check = resolver == null ? references::check : references::checkChanged;
-    if (!rows.isOnDisk() || !references.hasChecks()) {
+    checksEachBatch = !rows.isOnDisk() || !references.hasChecks();
+    if (checksEachBatch) {
       rows.forEach(batch -> check.accept(write(batch, resolver)));
       return;
     }
@@ -122,7 +126,7 @@ public final class InsertOperator extends WritingOperator {
       changed.add(table, inserted);
       triggers.after(Trigger.Event.INSERT, null, inserted);
     }
-    if (!triggers.fireBeforeRows()) {
+    if (checksEachBatch && !triggers.fireBeforeRows()) {
       references.readAhead(batch, writer);
     }
     writer.flush();

@@ -47,7 +47,7 @@ public final class UpdateOperator extends WritingOperator {
           old -> {
             if (old.size() > 0) {
               Batch pairs = removeOld(old, assigned(old));
-              addNew(pairs);
+              addNew(pairs, true);
               references.checkChanged(pairs);
             }
           });
@@ -61,7 +61,7 @@ public final class UpdateOperator extends WritingOperator {
         targets.forEach(rows, old -> updateOneByOne(old, rows.types(), pairs));
       } else {
         targets.forEach(rows, old -> pairs.append(removeOld(old, assigned(old))));
-        pairs.forEach(this::addNew);
+        pairs.forEach(batch -> addNew(batch, false));
       }
       if (references.hasChecks()) {
         pairs.forEach(references::checkChanged);
@@ -81,7 +81,7 @@ public final class UpdateOperator extends WritingOperator {
               generated.cleared(newRows.row(i)));
       if (newRow != null) {
         Batch pair = removeOld(rowOf(old, i, types), tableRow(newRow));
-        addNew(pair);
+        addNew(pair, false);
         if (references.hasChecks()) {
           pairs.append(pair);
         }
@@ -108,7 +108,8 @@ public final class UpdateOperator extends WritingOperator {
     return beside(changed, old);
   }
 
-  private void addNew(Batch pairs) {
+  /// @param checksNext whether the references of just these rows are checked next
+  private void addNew(Batch pairs, boolean checksNext) {
     RowWrites rows = new RowWrites(pairs);
     int width = table.columns().size();
     for (int i = 0; i < pairs.size(); i++) {
@@ -122,7 +123,9 @@ public final class UpdateOperator extends WritingOperator {
       triggers.after(Trigger.Event.UPDATE, oldRow, newRow);
     }
     leaving.lock();
-    references.readAheadChanged(pairs, writer);
+    if (checksNext) {
+      references.readAheadChanged(pairs, writer);
+    }
     writer.flush();
     count(Change.UPDATE, pairs.size());
     returnRows(pairs);

@@ -48,6 +48,12 @@ public final class AllVersions implements EngineIterator {
 
   @Override
   public void seek(byte[] key) {
+    if (forward && current.isBefore(key)) {
+      data.skipTo(key);
+      history.skipTo(key);
+      choose();
+      return;
+    }
     data.iterator.seek(key);
     history.iterator.seek(key);
     positioned(true);
@@ -150,6 +156,18 @@ public final class AllVersions implements EngineIterator {
 
     void read() {
       key = iterator.isValid() ? iterator.key() : null;
+    }
+
+    boolean isBefore(byte[] other) {
+      return key != null && Arrays.compareUnsigned(key, other) < 0;
+    }
+
+    /** A family that is ahead stays: each seek would cross the same tombstones of the engine. */
+    void skipTo(byte[] target) {
+      if (isBefore(target)) {
+        iterator.seek(target);
+        read();
+      }
     }
 
     void leave(byte[] left, boolean forward) {

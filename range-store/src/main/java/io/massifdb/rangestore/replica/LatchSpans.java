@@ -17,8 +17,14 @@ final class LatchSpans {
 
   static List<LatchSpan> of(BatchRequest batch) {
     List<LatchSpan> spans = new ArrayList<>(batch.requests().size() + 1);
+    boolean releasesLocks = false;
     for (Request request : batch.requests()) {
       add(batch, request, spans);
+      releasesLocks |= request instanceof Request.ReleaseLocks;
+    }
+    if (releasesLocks) {
+      // Not while the locks are handed over: they would be given back here and held there.
+      spans.add(LatchSpan.read(KeySpan.of(LocalKeys.leftLocks(batch.range()))));
     }
     return spans;
   }
@@ -59,9 +65,7 @@ final class LatchSpans {
         Key record = LocalKeys.record(heartbeat.anchor(), heartbeat.transaction());
         spans.add(LatchSpan.read(KeySpan.of(record)));
       }
-      case Request.ReleaseLocks _ ->
-          // Not while the locks are handed over: they would be given back here and held there.
-          spans.add(LatchSpan.read(KeySpan.of(LocalKeys.leftLocks(batch.range()))));
+      case Request.ReleaseLocks _ -> {} // one latch for all of the batch
       case Request.Split _, Request.Merge _, Request.TransferLease _, Request.Upkeep _ -> {}
     }
   }
