@@ -5,6 +5,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A trigger of a table or a view.
@@ -28,6 +30,10 @@ public record Trigger(
     @Nullable Constraint constraint,
     Mode mode,
     @Nullable String comment) {
+
+  /// Up to the first WHERE that is not in a quoted name.
+  private static final Pattern CONDITION_HEAD =
+      Pattern.compile("(?:\"[^\"]*\"|[^\"])*?\\snew\\s+WHERE\\s");
 
   /// When it fires.
   public enum Time {
@@ -108,7 +114,11 @@ public record Trigger(
 
   /// The condition in such a query, as it is stored or as it is printed.
   public static String conditionOf(String query) {
-    return query.split("\\snew\\s+WHERE\\s", 2)[1];
+    Matcher head = CONDITION_HEAD.matcher(query);
+    if (!head.lookingAt()) {
+      throw new AssertionError("no query of a trigger: " + query);
+    }
+    return query.substring(head.end());
   }
 
   public ForeignKey.Timing timing() {

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.Trigger.Event;
 import io.massifdb.catalog.descriptor.Trigger.Time;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
@@ -177,6 +178,13 @@ record TriggerDefinition(TriggerChange.Create create, TableDescriptor table, Ddl
     Trigger present = table.triggers().named(create.name()).orElse(null);
     if (present != null && !create.orReplace()) {
       throw Triggers.duplicate(table, create.name());
+    }
+    TableDescriptor parent = PartitionTree.parent(context.catalog(), table);
+    if (present != null && parent != null && PartitionTree.original(parent, present).isPresent()) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "trigger \"%s\" for relation \"%s\" is an internal or a child trigger"
+              .formatted(create.name(), table.name()));
     }
     if (present != null && present.constraint() != null) {
       throw new SqlException(

@@ -77,6 +77,11 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public String currentQuery() {
+    return session.currentQuery();
+  }
+
+  @Override
   public int triggerDepth() {
     return session.triggerDepth();
   }

@@ -3,7 +3,10 @@ package io.massifdb.expression.codec;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Vector;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,14 @@ public final class RowCodec {
       case UUID, INTERVAL -> 16;
       default -> kind.isRegistered() ? 4 : 0;
     };
+  }
+
+  /// Whether two rows of one type are stored alike: 1.0 and 1.00 differ, and json can be compared.
+  public static boolean areIdentical(RecordValue left, RecordValue right) {
+    List<RowColumn> columns = new ArrayList<>();
+    left.types().forEach(type -> columns.add(new RowColumn(columns.size() + 1, type, null)));
+    RowLayout layout = new RowLayout(columns);
+    return Arrays.equals(encode(layout, left.values()), encode(layout, right.values()));
   }
 
   /// The bytes of one row.

@@ -61,6 +61,11 @@ public interface EvaluationContext {
     throw gatewayOnly("pg_backend_pid");
   }
 
+  /// `current_query()`: the text of the client's statement.
+  default String currentQuery() {
+    throw gatewayOnly("current_query");
+  }
+
   /// How many triggers are running, one within the other.
   default int triggerDepth() {
     throw gatewayOnly("pg_trigger_depth");

@@ -5,6 +5,7 @@ import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.json.JsonParts;
@@ -31,6 +32,8 @@ final class RecordFunctions {
     registry
         .lax("record_set(record,any,int4) record", RecordFunctions::withField)
         .with(Flag.STABLE);
+    registry.strict("*=(record,record) bool", (a, _) -> areIdentical(a));
+    registry.strict("*<>(record,record) bool", (a, _) -> !areIdentical(a));
     for (String type : List.of("json", "jsonb")) {
       registry
           .lax(
@@ -43,6 +46,27 @@ final class RecordFunctions {
               (a, site) -> records(a, site, type).iterator())
           .with(Flag.STABLE);
     }
+  }
+
+  private static boolean areIdentical(@Nullable Object[] a) {
+    RecordValue left = (RecordValue) Arguments.value(a, 0);
+    RecordValue right = (RecordValue) Arguments.value(a, 1);
+    if (left.types().size() != right.types().size()) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH,
+          "cannot compare record types with different numbers of columns");
+    }
+    for (int i = 0; i < left.types().size(); i++) {
+      SqlType type = left.types().get(i);
+      SqlType other = right.types().get(i);
+      if (!type.sameKind(other)) {
+        throw new SqlException(
+            SqlState.DATATYPE_MISMATCH,
+            "cannot compare dissimilar column types %s and %s at record column %d"
+                .formatted(type.displayName(), other.displayName(), i + 1));
+      }
+    }
+    return RowCodec.areIdentical(left, right);
   }
 
   /// `SET column.field = value`; a row that is NULL becomes one of NULLs first.

@@ -37,6 +37,12 @@ class DumpTest {
         .contains(
             "(rain,sad)",
             "ALTER TABLE public.orders ENABLE ROW LEVEL SECURITY;",
+            "ALTER TABLE public.days DISABLE TRIGGER checked;",
+            "COMMENT ON TRIGGER checked ON public.days IS 'turned off';",
+            "CREATE CONSTRAINT TRIGGER late AFTER UPDATE OF d ON public.days FROM public.people"
+                + " DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN ((new.d IS NULL)) EXECUTE"
+                + " FUNCTION public.refuse('no date');",
+            "    ADD CONSTRAINT days_d_key UNIQUE (d) DEFERRABLE;",
             "1\ta@x\tt\t{\"a\": 1}\t{x,y}",
             "happy\t2026-01-01",
             "1\t3\tfour",
@@ -108,7 +114,14 @@ class DumpTest {
           "COMMENT ON TABLE people IS 'those who order'",
           "INSERT INTO people (mail, meta, tags) VALUES ('a@x', '{\"a\": 1}', '{x,y}')",
           "INSERT INTO orders (person, amount) VALUES (1, 7.5)",
-          "INSERT INTO days VALUES ('happy', '2026-01-01')");
+          "INSERT INTO days VALUES ('happy', '2026-01-01')",
+          "ALTER TABLE days ADD UNIQUE (d) DEFERRABLE",
+          "CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''no''; END'",
+          "CREATE TRIGGER checked BEFORE INSERT ON days FOR EACH ROW EXECUTE FUNCTION refuse()",
+          "ALTER TABLE days DISABLE TRIGGER checked",
+          "COMMENT ON TRIGGER checked ON days IS 'turned off'",
+          "CREATE CONSTRAINT TRIGGER late AFTER UPDATE OF d ON days FROM people INITIALLY DEFERRED"
+              + " FOR EACH ROW WHEN (NEW.d IS NULL) EXECUTE FUNCTION refuse('no date')");
     }
   }
 

@@ -143,6 +143,11 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
+  public String currentQuery() {
+    return session.statement().sql();
+  }
+
+  @Override
   public int triggerDepth() {
     return session.statement().triggerDepth();
   }

@@ -5,13 +5,8 @@ import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.RowCodec;
-import io.massifdb.expression.codec.RowColumn;
-import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.execution.PlanExecutor;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The trigger functions that need no definition. */
@@ -37,13 +32,6 @@ final class BuiltInTriggers {
           PROTOCOL_VIOLATED,
           "suppress_redundant_updates_trigger: must be called before update for each row");
     }
-    List<RowColumn> columns = new ArrayList<>();
-    newRow.types().forEach(type -> columns.add(new RowColumn(columns.size() + 1, type, null)));
-    RowLayout layout = new RowLayout(columns);
-    // As they are stored: 1.0 and 1.00 differ, and json can be compared.
-    return Arrays.equals(
-            RowCodec.encode(layout, oldRow.values()), RowCodec.encode(layout, newRow.values()))
-        ? null
-        : newRow;
+    return RowCodec.areIdentical(oldRow, newRow) ? null : newRow;
   }
 }

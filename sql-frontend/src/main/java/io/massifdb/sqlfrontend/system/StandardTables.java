@@ -25,6 +25,7 @@ import io.massifdb.sqlfrontend.system.informationschema.InformationSequences;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTableConstraints;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTablePrivileges;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTables;
+import io.massifdb.sqlfrontend.system.informationschema.InformationTriggeredColumns;
 import io.massifdb.sqlfrontend.system.informationschema.InformationTriggers;
 import io.massifdb.sqlfrontend.system.informationschema.InformationViews;
 import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
@@ -188,6 +189,7 @@ final class StandardTables {
         new InformationRoutinePrivileges("routine_privileges", false),
         new InformationRoutinePrivileges("role_routine_grants", true),
         new InformationTriggers(),
+        new InformationTriggeredColumns(),
         new InformationViews(),
         new InformationSequences(),
         new InformationTableConstraints(),

@@ -153,6 +153,7 @@ public final class CatalogFunctionSignatures {
           "pg_has_role(name,name,text) bool",
           "pg_sequence_last_value(regclass) int8",
           "row_security_active(oid) bool",
+          "row_security_active(text) bool",
           "pg_get_replica_identity_index(regclass) regclass",
           "acldefault(char,oid) aclitem[]");
 

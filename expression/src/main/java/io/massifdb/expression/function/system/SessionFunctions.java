@@ -106,6 +106,9 @@ public final class SessionFunctions {
         .strict("pg_backend_pid() int4", (_, site) -> (long) site.context().backendPid())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry
+        .strict("current_query() text", (_, site) -> site.context().currentQuery())
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry
         .strict("pg_trigger_depth() int4", (_, site) -> (long) site.context().triggerDepth())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     registry

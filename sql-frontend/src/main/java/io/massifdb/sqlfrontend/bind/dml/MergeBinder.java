@@ -72,6 +72,7 @@ final class MergeBinder {
     this.binding = scope.binding();
     this.target = new DmlTarget(merge.table(), merge.alias(), "merge into", scope);
     this.table = target.table();
+    target.policies().noteMerge();
     this.action = scope.column("action", binding.types().type(SqlType.INT4, false));
     if (target.named().isView()) {
       throw Errors.at(

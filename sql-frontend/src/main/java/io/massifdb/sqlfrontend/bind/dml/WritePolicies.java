@@ -26,6 +26,7 @@ final class WritePolicies {
   private final AccessLog access;
   private final Scope scope;
   private boolean reads;
+  private boolean merges;
   private Runnable completion = () -> {};
 
   /// @param access through which the statement reads the target's columns, and nothing else
@@ -57,7 +58,8 @@ final class WritePolicies {
   }
 
   private List<Command> withReading(Command command) {
-    return reads || access.hasRead() ? List.of(command, Command.SELECT) : List.of(command);
+    boolean readsRow = (reads || access.hasRead()) && !(merges && command == Command.INSERT);
+    return readsRow ? List.of(command, Command.SELECT) : List.of(command);
   }
 
   /// The value, or an error if the command may not touch this row, which the statement has found.
@@ -68,6 +70,11 @@ final class WritePolicies {
   /// The statement learns of existing rows without naming a column.
   void noteRead() {
     reads = true;
+  }
+
+  /// MERGE reads existing rows, and never those that it inserts.
+  void noteMerge() {
+    merges = true;
   }
 
   boolean apply() {

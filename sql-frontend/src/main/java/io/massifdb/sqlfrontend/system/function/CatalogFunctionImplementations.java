@@ -209,11 +209,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .orElse(-1L);
       case "getdatabaseencoding" -> TextEncoding.UTF8.name();
       case "pg_is_in_recovery", "pg_is_other_temp_schema" -> false;
-      case "row_security_active" ->
-          database
-              .table(oid(arguments, 0))
-              .filter(it -> RowSecurity.restricts(it, database.context().rights()))
-              .isPresent();
+      case "row_security_active" -> isRestricted(arguments);
       case "pg_my_temp_schema" ->
           database
               .schema(CatalogNames.schema("pg_temp", database.searchPath()))
@@ -317,7 +313,23 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
                 .filter(found -> found.oid() == oid)
                 .map(found -> definitions.check(found.condition(), pretty))
                 .findFirst())
+        .or(() -> TriggerTexts.constraint(database, oid))
         .orElse(null);
+  }
+
+  private boolean isRestricted(List<@Nullable Object> arguments) {
+    Long oid =
+        arguments.getFirst() instanceof String name
+            ? names.lookUp(TypeKind.REGCLASS, name)
+            : (Long) arguments.getFirst();
+    if (oid == null) {
+      throw new SqlException(
+          SqlState.UNDEFINED_TABLE, "relation \"" + text(arguments, 0) + "\" does not exist");
+    }
+    return database
+        .table(oid)
+        .filter(it -> RowSecurity.restricts(it, database.context().rights()))
+        .isPresent();
   }
 
   private Optional<ConstraintView> constraint(long oid) {

@@ -177,7 +177,7 @@ public final class ObjectDefinitions {
     return text.toString();
   }
 
-  private static String timing(ForeignKey.Timing timing) {
+  static String timing(ForeignKey.Timing timing) {
     return switch (timing) {
       case NOT_DEFERRABLE -> "";
       case INITIALLY_IMMEDIATE -> " DEFERRABLE";

@@ -10,6 +10,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +23,25 @@ public record TriggerTexts(DatabaseView database, TableDescriptor table, Trigger
 
   /// `pg_get_triggerdef`; null for an unknown oid.
   static @Nullable String definition(DatabaseView database, long oid, boolean pretty) {
+    return find(database, oid).map(it -> it.definition(pretty)).orElse(null);
+  }
+
+  /// `pg_get_constraintdef` of a constraint trigger.
+  static Optional<String> constraint(DatabaseView database, long oid) {
+    return find(database, oid)
+        .map(it -> it.trigger().constraint())
+        .map(it -> "TRIGGER" + ObjectDefinitions.timing(it.timing()));
+  }
+
+  private static Optional<TriggerTexts> find(DatabaseView database, long oid) {
     for (TableDescriptor table : database.tables()) {
       for (Trigger trigger : table.triggers().list()) {
         if (trigger.oid() == oid) {
-          return new TriggerTexts(database, table, trigger).definition(pretty);
+          return Optional.of(new TriggerTexts(database, table, trigger));
         }
       }
     }
-    return null;
+    return Optional.empty();
   }
 
   private String definition(boolean pretty) {
