@@ -3,8 +3,10 @@ package io.massifdb.catalog;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.catalog.extension.DefinedDictionary;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.search.Configuration;
@@ -15,6 +17,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,12 +82,15 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
         : Stream.ofNullable(Extension.of(type));
   }
 
-  /// The configuration of a user's that a name means.
-  public @Nullable DefinedConfiguration configuration(List<String> name, List<String> searchPath) {
+  /// The configuration or dictionary of a user's that a name means, unless a built-in one does.
+  public @Nullable SearchObject defined(
+      SearchObject.Kind kind, List<String> name, List<String> searchPath) {
     List<String> parts = CatalogNames.withoutDatabase(name, catalog, databaseId);
     for (String schema : parts.size() == 1 ? searchPath : parts.subList(0, 1)) {
-      for (DefinedConfiguration each : installations().configurations()) {
-        if (each.name().equals(parts.getLast()) && schemaName(each.schemaId()).equals(schema)) {
+      for (SearchObject each : installations().searchObjects()) {
+        if (each.kind() == kind
+            && each.name().equals(parts.getLast())
+            && schemaName(each.schemaId()).equals(schema)) {
           return each;
         }
       }
@@ -92,47 +98,54 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return null;
   }
 
-  public @Nullable DefinedConfiguration configuration(long oid) {
-    return installations().configurations().stream()
-        .filter(it -> it.oid() == oid)
-        .findFirst()
-        .orElse(null);
+  /// The configuration, built in or a user's, that a name means.
+  public @Nullable Configuration configuration(List<String> name, List<String> searchPath) {
+    Configuration builtIn = Configurations.find(String.join(".", name));
+    return builtIn == null
+            && defined(SearchObject.Kind.CONFIGURATION, name, searchPath)
+                instanceof DefinedConfiguration it
+        ? it.configuration()
+        : builtIn;
   }
 
-  /// The oid of the configuration, built in or a user's, that a name means.
-  public @Nullable Long configurationOid(List<String> name, List<String> searchPath) {
-    Configuration builtIn = Configurations.find(String.join(".", name));
-    DefinedConfiguration defined = configuration(name, searchPath);
-    return builtIn != null
-        ? Long.valueOf(builtIn.oid())
-        : defined != null ? Long.valueOf(defined.oid()) : null;
+  /// The dictionary, built in or a user's, that a name means.
+  public @Nullable Dictionary dictionary(List<String> name, List<String> searchPath) {
+    Dictionary builtIn = Configurations.dictionary(name.getLast());
+    String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
+    boolean there =
+        builtIn instanceof Dictionary.Unaccenting
+            ? provides(Extension.UNACCENT, schema)
+            : builtIn != null && (schema == null || schema.equals(SystemSchemas.PG_CATALOG));
+    if (there) {
+      return builtIn;
+    }
+    return defined(SearchObject.Kind.DICTIONARY, name, searchPath) instanceof DefinedDictionary it
+        ? it.dictionary()
+        : null;
+  }
+
+  public @Nullable Long oid(SearchObject.Kind kind, List<String> name, List<String> searchPath) {
+    Optional<Long> oid =
+        switch (kind) {
+          case CONFIGURATION ->
+              Optional.ofNullable(configuration(name, searchPath)).map(Configuration::oid);
+          case DICTIONARY -> Optional.ofNullable(dictionary(name, searchPath)).map(Dictionary::oid);
+        };
+    return oid.orElse(null);
   }
 
   /// With its schema unless the search path finds it.
-  public @Nullable String configurationName(long oid, List<String> searchPath) {
-    DefinedConfiguration defined = configuration(oid);
-    if (defined == null) {
+  public @Nullable String name(SearchObject.Kind kind, long oid, List<String> searchPath) {
+    SearchObject defined = installations().find(oid);
+    if (defined != null && defined.kind() == kind) {
+      boolean visible = Long.valueOf(oid).equals(oid(kind, List.of(defined.name()), searchPath));
+      return (visible ? "" : Quoting.identifier(schemaName(defined.schemaId())) + ".")
+          + Quoting.identifier(defined.name());
+    }
+    if (kind == SearchObject.Kind.CONFIGURATION) {
       Configuration builtIn = Configurations.find(oid);
       return builtIn == null ? null : builtIn.name();
     }
-    boolean visible =
-        Long.valueOf(oid).equals(configurationOid(List.of(defined.name()), searchPath));
-    return (visible ? "" : Quoting.identifier(schemaName(defined.schemaId())) + ".")
-        + Quoting.identifier(defined.name());
-  }
-
-  /// The dictionary that a name means.
-  public @Nullable Dictionary dictionary(List<String> name) {
-    Dictionary found = Configurations.dictionary(name.getLast());
-    String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
-    boolean there =
-        found instanceof Dictionary.Unaccenting
-            ? provides(Extension.UNACCENT, schema)
-            : schema == null || schema.equals(SystemSchemas.PG_CATALOG);
-    return there ? found : null;
-  }
-
-  public @Nullable String dictionaryName(long oid, List<String> searchPath) {
     return Configurations.dictionaries().stream()
         .filter(it -> it.oid() == oid)
         .map(it ->

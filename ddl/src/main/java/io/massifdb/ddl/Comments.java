@@ -4,8 +4,9 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.ddl.extension.Extensions;
-import io.massifdb.ddl.extension.SearchConfigurations;
+import io.massifdb.ddl.extension.SearchObjects;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.ddl.trigger.Triggers;
@@ -65,7 +66,9 @@ final class Comments {
       }
       case "extension" -> Extensions.comment(last(name), statement.text(), context);
       case "text search configuration" ->
-          SearchConfigurations.comment(name, statement.text(), context);
+          SearchObjects.comment(SearchObject.Kind.CONFIGURATION, name, statement.text(), context);
+      case "text search dictionary" ->
+          SearchObjects.comment(SearchObject.Kind.DICTIONARY, name, statement.text(), context);
       case "schema" -> {
         context.requireOwner(context.schemaNamed(last(name)));
         yield SchemaChange.of(context.catalog());

@@ -61,20 +61,6 @@ public final class Drops {
       case SCHEMA -> dropSchema(statement, name, context);
       case DATABASE -> dropDatabase(statement, name, context);
       case ROLE -> dropRole(statement, name, context);
-
-      case EXTENSION -> {
-        if (last(name).equals("massif")) {
-          throw new SqlException(
-              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-              "cannot drop extension massif because it is required by the database system");
-        }
-        yield missing(
-            statement,
-            context,
-            SqlState.UNDEFINED_OBJECT,
-            "extension",
-            String.join(".", name.names));
-      }
     };
   }
 

@@ -1,24 +1,25 @@
 package io.massifdb.catalog.extension;
 
 import io.massifdb.expression.search.Configuration;
-import org.jspecify.annotations.Nullable;
+import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.search.TokenKind;
+import java.util.List;
+import java.util.Map;
 
 /// What CREATE TEXT SEARCH CONFIGURATION has recorded in a database.
-///
-/// @param configuration its oid is counted within the database and survives a restore, since rows
-///   and definitions may hold it
-
-public record DefinedConfiguration(
-    Configuration configuration, long schemaId, String owner, @Nullable String comment) {
-  public long oid() {
-    return configuration.oid();
+public record DefinedConfiguration(Header header, Map<TokenKind, List<Dictionary>> mapping)
+    implements SearchObject {
+  public Configuration configuration() {
+    return new Configuration(oid(), name(), mapping);
   }
 
-  public String name() {
-    return configuration.name();
+  @Override
+  public Kind kind() {
+    return Kind.CONFIGURATION;
   }
 
-  public DefinedConfiguration withOwner(String newOwner) {
-    return new DefinedConfiguration(configuration, schemaId, newOwner, comment);
+  @Override
+  public DefinedConfiguration with(Header newHeader) {
+    return new DefinedConfiguration(newHeader, mapping);
   }
 }

@@ -10,6 +10,8 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -36,8 +38,19 @@ public final class ExtensionUses {
         && Pattern.compile("\\b" + function + "\\(").matcher(text).find();
   }
 
-  public static boolean uses(Definition definition, DefinedConfiguration configuration) {
-    return definition.text().contains("'" + configuration.oid() + "'::regconfig");
+  public static boolean uses(Definition definition, SearchObject object) {
+    return definition
+        .text()
+        .contains("'" + object.oid() + "'::" + object.kind().reference().catalogName());
+  }
+
+  public static boolean uses(SearchObject object, Extension extension) {
+    return extension == Extension.UNACCENT
+        && switch (object) {
+          case DefinedConfiguration it ->
+              it.configuration().uses(Dictionary.Unaccenting.class::isInstance);
+          case DefinedDictionary it -> it.template() == DictionaryTemplate.UNACCENT;
+        };
   }
 
   public static boolean uses(SqlType type, Extension extension) {

@@ -2,50 +2,67 @@ package io.massifdb.catalog.extension;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.search.Dictionary;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The extensions and the text search configurations of a database.
-public record Installations(
-    List<InstalledExtension> extensions, List<DefinedConfiguration> configurations) {
+/// The extensions and the text search configurations and dictionaries of a database.
+///
+/// @param searchObjects by their oids
+public record Installations(List<InstalledExtension> extensions, List<SearchObject> searchObjects) {
   public static final Installations NONE = new Installations(List.of(), List.of());
 
   public Installations {
     extensions = List.copyOf(extensions);
-    configurations = List.copyOf(configurations);
+    searchObjects =
+        searchObjects.stream().sorted(Comparator.comparingLong(SearchObject::oid)).toList();
   }
 
   public @Nullable InstalledExtension find(Extension extension) {
     return extensions.stream().filter(it -> it.extension() == extension).findFirst().orElse(null);
   }
 
+  public @Nullable SearchObject find(long oid) {
+    return searchObjects.stream().filter(it -> it.oid() == oid).findFirst().orElse(null);
+  }
+
   public Installations without(Extension extension) {
     return new Installations(
-        extensions.stream().filter(it -> it.extension() != extension).toList(), configurations);
+        Each.filter(extensions, it -> it.extension() != extension), searchObjects);
   }
 
   public Installations with(InstalledExtension installed) {
     return new Installations(
         Stream.concat(without(installed.extension()).extensions.stream(), Stream.of(installed))
             .toList(),
-        configurations);
+        searchObjects);
   }
 
-  public Installations without(DefinedConfiguration defined) {
+  public Installations without(SearchObject defined) {
     return new Installations(
-        extensions, configurations.stream().filter(it -> it.oid() != defined.oid()).toList());
+        extensions, Each.filter(searchObjects, it -> it.oid() != defined.oid()));
   }
 
-  public Installations with(DefinedConfiguration defined) {
-    return new Installations(
-        extensions,
-        Stream.concat(without(defined).configurations.stream(), Stream.of(defined)).toList());
+  /// The configurations that have a changed dictionary change with it.
+  public Installations with(SearchObject defined) {
+    List<SearchObject> all = new ArrayList<>(without(defined).searchObjects);
+    if (defined instanceof DefinedDictionary changed) {
+      Dictionary dictionary = changed.dictionary();
+      all.replaceAll(each ->
+          each instanceof DefinedConfiguration it
+              ? new DefinedConfiguration(it.header(), it.configuration().with(dictionary).mapping())
+              : each);
+    }
+    all.add(defined);
+    return new Installations(extensions, all);
   }
 
   public Installations withOwners(UnaryOperator<String> change) {
     return new Installations(
-        extensions, Each.map(configurations, it -> it.withOwner(change.apply(it.owner()))));
+        extensions, Each.map(searchObjects, it -> it.withOwner(change.apply(it.owner()))));
   }
 }

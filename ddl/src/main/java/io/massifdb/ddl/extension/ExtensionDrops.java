@@ -13,20 +13,23 @@ import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.ddl.table.ExpressionColumns;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.search.Dictionary;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Removes extensions and text search configurations: RESTRICT names what needs them, CASCADE takes
+/// Removes extensions and the objects of text search: RESTRICT names what needs them, CASCADE takes
 /// it along.
 public final class ExtensionDrops {
   private ExtensionDrops() {}
@@ -48,21 +51,21 @@ public final class ExtensionDrops {
     String object = "extension " + extension.sqlName();
     List<Relation> users =
         objects(given).stream().filter(it -> ExtensionUses.uses(it, extension)).toList();
-    List<DefinedConfiguration> configurations =
-        given.database().installations().configurations().stream()
-            .filter(it -> extension == Extension.UNACCENT && unaccents(it))
-            .toList();
-    if (!cascade && !(users.isEmpty() && configurations.isEmpty())) {
+    List<SearchObject> searching =
+        Each.filter(
+            given.database().installations().searchObjects(),
+            it -> ExtensionUses.uses(it, extension));
+    if (!cascade && !(users.isEmpty() && searching.isEmpty())) {
       throw Dependents.refusal(
           object,
           Stream.concat(
                   users.stream().map(it -> it.kindName() + " " + it.name()),
-                  configurations.stream().map(it -> "text search configuration " + it.name()))
+                  searching.stream().map(SearchObject::description))
               .map(it -> it + " depends on " + object)
               .toList());
     }
     DdlContext context = given;
-    for (DefinedConfiguration each : configurations) {
+    for (SearchObject each : searching) {
       context = context.with(without(each, true, context).catalog());
     }
     for (Relation user : users) {
@@ -70,12 +73,6 @@ public final class ExtensionDrops {
     }
     context = withoutDefinitions(it -> ExtensionUses.uses(it, extension), context);
     return Extensions.store(context.database().installations().without(extension), context);
-  }
-
-  private static boolean unaccents(DefinedConfiguration defined) {
-    return defined.configuration().mapping().values().stream()
-        .flatMap(List::stream)
-        .anyMatch(Dictionary.Unaccenting.class::isInstance);
   }
 
   /// A table loses its columns and indexes of the extension; anything else goes as a whole.
@@ -120,16 +117,27 @@ public final class ExtensionDrops {
     return context;
   }
 
-  static SchemaChange without(
-      DefinedConfiguration configuration, boolean cascade, DdlContext given) {
-    Predicate<Definition> test = it -> ExtensionUses.uses(it, configuration);
-    List<Definition> users = definitions(test, given);
+  /// The configurations that have a dictionary go with it.
+  static SchemaChange without(SearchObject object, boolean cascade, DdlContext given) {
+    Predicate<Definition> test = it -> ExtensionUses.uses(it, object);
+    List<SearchObject> configurations =
+        Each.filter(
+            given.database().installations().searchObjects(),
+            each ->
+                each instanceof DefinedConfiguration it
+                    && it.configuration().uses(dictionary -> dictionary.oid() == object.oid()));
+    List<String> users =
+        new ArrayList<>(Dependents.lines(definitions(test, given), object.description()));
+    configurations.forEach(
+        it -> users.add(it.description() + " depends on " + object.description()));
     if (!cascade && !users.isEmpty()) {
-      String object = "text search configuration " + configuration.name();
-      throw Dependents.refusal(object, Dependents.lines(users, object));
+      throw Dependents.refusal(object.description(), users);
     }
     DdlContext context = withoutDefinitions(test, given);
-    return Extensions.store(context.database().installations().without(configuration), context);
+    for (SearchObject each : configurations) {
+      context = context.with(without(each, true, context).catalog());
+    }
+    return Extensions.store(context.database().installations().without(object), context);
   }
 
   /// Before a schema is dropped.
@@ -137,9 +145,9 @@ public final class ExtensionDrops {
       SchemaDescriptor schema, boolean cascade, DdlContext given) {
     Installations all = new CatalogExtensions(given.catalog(), schema.databaseId()).installations();
     DdlContext context = given;
-    for (DefinedConfiguration each : all.configurations()) {
+    for (SearchObject each : all.searchObjects()) {
       if (each.schemaId() == schema.id()) {
-        requireCascade(cascade, "text search configuration " + each.name(), schema);
+        requireCascade(cascade, each.description(), schema);
         context = context.with(without(each, true, context).catalog());
       }
     }
@@ -163,7 +171,11 @@ public final class ExtensionDrops {
   public static CatalogSnapshot withoutOwner(
       String owner, @Nullable String heir, boolean cascade, DdlContext given) {
     DdlContext context = given;
-    for (DefinedConfiguration each : given.database().installations().configurations()) {
+    // Configurations first, since they may have the owner's dictionaries.
+    for (SearchObject each :
+        given.database().installations().searchObjects().stream()
+            .sorted(Comparator.comparing(SearchObject::kind))
+            .toList()) {
       if (each.owner().equals(owner)) {
         SchemaChange change =
             heir == null

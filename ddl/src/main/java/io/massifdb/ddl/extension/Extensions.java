@@ -33,9 +33,10 @@ public final class Extensions {
       case ExtensionChange.Update it -> update(it, context);
       case ExtensionChange.Move it -> move(it, context);
       case ExtensionChange.Drop it -> drop(it, context);
-      case ExtensionChange.CreateConfiguration it -> SearchConfigurations.create(it, context);
-      case ExtensionChange.AlterConfiguration it -> SearchConfigurations.alter(it, context);
-      case ExtensionChange.DropConfigurations it -> SearchConfigurations.drop(it, context);
+      case ExtensionChange.CreateConfiguration it -> SearchObjects.create(it, context);
+      case ExtensionChange.CreateDictionary it -> SearchObjects.create(it, context);
+      case ExtensionChange.AlterSearchObject it -> SearchObjects.alter(it, context);
+      case ExtensionChange.DropSearchObjects it -> SearchObjects.drop(it, context);
     };
   }
 

@@ -163,7 +163,7 @@ public final class Owners {
                     it.owner().equals(name)
                         || mentions(it.privileges(), role)
                         || DefaultGrants.mentions(it, role)
-                        || it.installations().configurations().stream()
+                        || it.installations().searchObjects().stream()
                             .anyMatch(each -> each.owner().equals(name))
                         || it.publications().stream().anyMatch(each -> each.owner().equals(name)))
             || catalog.schemas().stream()

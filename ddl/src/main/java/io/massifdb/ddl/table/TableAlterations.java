@@ -85,10 +85,6 @@ public final class TableAlterations {
         yield Roles.rename(last(name), last(newName), context);
       }
       case DATABASE -> Databases.alter(name, action, context);
-      case EXTENSION ->
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "ALTER " + statement.kind() + " is not supported yet");
     };
   }
 

@@ -12,7 +12,6 @@ public enum Ignored {
   AGGREGATE_OPTION(false, "An aggregate is computed by its transition and final functions."),
 
   RULE(false, "MassifDB has no rules."),
-  EXTENSION(false, "The supported functions of this extension are built in."),
   EXPLAIN_OPTION(false, "The plan is printed with the same details either way."),
   DATABASE_OPTION(false, "Every database is created empty, in the same way."),
   PLANNER_SETTING(false, "The planner has no such switch."),

@@ -9,6 +9,7 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -195,7 +196,8 @@ public record ScanProgram(
           case Expression.Call call ->
               !call.function().isGatewayOnly()
                   && !call.function().isVolatile()
-                  && !call.function().isStable();
+                  && !call.function().isStable()
+                  && !Configurations.needsCatalog(call);
           case Expression.Quantified quantified -> !quantified.operator().isGatewayOnly();
           case Expression.Cast cast ->
               isSessionFree(cast.operand().type())

@@ -2,12 +2,15 @@ package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A text search configuration: the dictionaries that are asked for each kind of token.
@@ -20,6 +23,18 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
 
   public List<Dictionary> dictionaries(TokenKind kind) {
     return mapping.getOrDefault(kind, List.of());
+  }
+
+  public boolean uses(Predicate<Dictionary> test) {
+    return mapping.values().stream().flatMap(List::stream).anyMatch(test);
+  }
+
+  /// With a dictionary's new state wherever it has that dictionary.
+  public Configuration with(Dictionary changed) {
+    Map<TokenKind, List<Dictionary>> next = new EnumMap<>(TokenKind.class);
+    mapping.forEach((kind, all) ->
+        next.put(kind, Each.map(all, it -> it.oid() == changed.oid() ? changed : it)));
+    return new Configuration(oid, name, next);
   }
 
   /// Null for a token that is passed over.

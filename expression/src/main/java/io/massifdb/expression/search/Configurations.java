@@ -18,21 +18,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tartarus.snowball.SnowballStemmer;
 
 /// The built-in configurations and dictionaries, under the oids that PostgreSQL 15 gives them.
 /// Columns store these oids, so they never change.
 public final class Configurations {
   public static final String SETTING = "default_text_search_config";
   public static final String DEFAULT = "pg_catalog.english";
-  public static final Dictionary SIMPLE = new Dictionary.Simple(3765, "simple");
+  public static final Dictionary SIMPLE = new Dictionary.Simple(3765, "simple", "", true);
   public static final Dictionary UNACCENT = new Dictionary.Unaccenting(8040, "unaccent");
 
   private static final long FIRST_SNOWBALL_OID = 13_151;
-  private static final String LANGUAGES =
-      "arabic armenian basque catalan danish dutch english finnish french german greek hindi"
-          + " hungarian indonesian irish italian lithuanian nepali norwegian portuguese romanian"
-          + " russian serbian spanish swedish tamil turkish yiddish";
   private static final Map<Long, Dictionary> DICTIONARIES = new LinkedHashMap<>();
   private static final Map<Long, Configuration> ALL = new LinkedHashMap<>();
 
@@ -40,8 +35,8 @@ public final class Configurations {
     DICTIONARIES.put(SIMPLE.oid(), SIMPLE);
     add(3748, "simple", SIMPLE, SIMPLE);
     long oid = FIRST_SNOWBALL_OID;
-    for (String language : LANGUAGES.split(" ", -1)) {
-      Dictionary stems = new Dictionary.Snowball(oid, language, () -> stemmer(language));
+    for (String language : Stemmers.LANGUAGES) {
+      Dictionary stems = new Dictionary.Snowball(oid, language + "_stem", language, language);
       DICTIONARIES.put(oid, stems);
       // Words in Latin letters are taken for English in these.
       boolean english = language.equals("russian") || language.equals("hindi");
@@ -63,19 +58,6 @@ public final class Configurations {
       }
     }
     ALL.put(oid, new Configuration(oid, name, mapping));
-  }
-
-  /// By name, so that only the languages in use are loaded.
-  private static SnowballStemmer stemmer(String language) {
-    String name = Character.toUpperCase(language.charAt(0)) + language.substring(1);
-    try {
-      return Class.forName("org.tartarus.snowball.ext." + name + "Stemmer")
-          .asSubclass(SnowballStemmer.class)
-          .getConstructor()
-          .newInstance();
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError(e.getMessage(), e);
-    }
   }
 
   public static Collection<Configuration> all() {
@@ -112,20 +94,26 @@ public final class Configurations {
     return dictionary == null ? null : dictionary.oid();
   }
 
-  /// Whether the call may name a configuration that is not built in, and that no range knows.
+  /// Whether the call may name a configuration or a dictionary that is not built in, and that no
+  /// range knows.
   public static boolean needsCatalog(Expression.Call call) {
-    return !call.arguments().isEmpty()
-        && call.arguments().getFirst().type().kind() == TypeKind.REGCONFIG
-        && !(call.arguments().getFirst() instanceof Expression.Constant(Long oid, _)
-            && ALL.containsKey(oid));
+    if (call.arguments().isEmpty()) {
+      return false;
+    }
+    Expression first = call.arguments().getFirst();
+    return (first.type().kind() == TypeKind.REGCONFIG
+            || first.type().kind() == TypeKind.REGDICTIONARY)
+        && !(first instanceof Expression.Constant(Long oid, _)
+            && (ALL.containsKey(oid) || DICTIONARIES.containsKey(oid)));
   }
 
   public static @Nullable Dictionary dictionary(String name) {
     return dictionaries().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
   }
 
-  public static Dictionary dictionary(long oid) {
+  static Dictionary dictionary(long oid, EvaluationContext context) {
     Dictionary found = DICTIONARIES.get(oid);
+    found = found != null ? found : context.catalog().searchDictionary(oid);
     if (found == null) {
       throw missing("dictionary", oid);
     }

@@ -53,8 +53,9 @@ final class DebugFunctions {
     }
     registry.strict(
         "ts_lexize(regdictionary,text) text[]",
-        (a, _) -> {
-          String lexeme = Configurations.dictionary(integer(a, 0)).lexize(text(a, 1));
+        (a, site) -> {
+          String lexeme =
+              Configurations.dictionary(integer(a, 0), site.context()).lexize(text(a, 1));
           return lexeme == null ? null : lexemes(lexeme);
         });
     registry

@@ -2,9 +2,7 @@ package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tartarus.snowball.SnowballStemmer;
 
 /// Turns a token into a lexeme.
 public sealed interface Dictionary {
@@ -22,11 +20,15 @@ public sealed interface Dictionary {
     return lower.toString();
   }
 
-  /// Takes every token, in small letters.
-  record Simple(long oid, String name) implements Dictionary {
+  /// Takes a token in small letters.
+  ///
+  /// @param stopWords the language whose list it has; empty for none
+  /// @param accepts false if it leaves all other words to the next dictionary
+  record Simple(long oid, String name, String stopWords, boolean accepts) implements Dictionary {
     @Override
-    public String lexize(String token) {
-      return lowerCase(token);
+    public @Nullable String lexize(String token) {
+      String word = lowerCase(token);
+      return StopWords.of(stopWords).contains(word) ? "" : accepts ? word : null;
     }
   }
 
@@ -39,34 +41,26 @@ public sealed interface Dictionary {
     }
   }
 
-  /// Drops the language's stop words and stems the others.
-  record Snowball(long oid, String language, Supplier<SnowballStemmer> stemmers)
-      implements Dictionary {
+  /// Drops stop words and stems the others.
+  ///
+  /// @param stopWords the language whose list it has; empty for none
+  record Snowball(long oid, String name, String language, String stopWords) implements Dictionary {
     /// Longer ones are no words.
     private static final int STEMMED_BYTES_MAX = 1000;
 
-    @Override
-    public String name() {
-      return language + "_stem";
-    }
-
     public boolean hasStopWords() {
-      return !StopWords.of(language).isEmpty();
+      return !StopWords.of(stopWords).isEmpty();
     }
 
     @Override
     public String lexize(String token) {
       String word = lowerCase(token);
-      if (StopWords.of(language).contains(word)) {
+      if (StopWords.of(stopWords).contains(word)) {
         return "";
       }
-      if (token.getBytes(UTF_8).length > STEMMED_BYTES_MAX) {
-        return word;
-      }
-      SnowballStemmer stemmer = stemmers.get();
-      stemmer.setCurrent(word);
-      stemmer.stem();
-      return stemmer.getCurrent();
+      return token.getBytes(UTF_8).length > STEMMED_BYTES_MAX
+          ? word
+          : Stemmers.stem(language, word);
     }
   }
 }

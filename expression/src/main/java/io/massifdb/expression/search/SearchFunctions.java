@@ -108,14 +108,18 @@ public final class SearchFunctions {
     ofSession(registry, "get_current_ts_config() regconfig", (c, _) -> c.oid());
   }
 
+  private static boolean matches(byte[] vector, TsQuery query) {
+    return Matching.matches(TsVector.partOf(vector, query), query);
+  }
+
   private static void registerMatching(FunctionRegistry registry) {
     for (String name : List.of("@@", "@@@", "ts_match_vq")) {
       registry.strict(
-          name + "(tsvector,tsquery) bool", (a, _) -> Matching.matches(vector(a, 0), query(a, 1)));
+          name + "(tsvector,tsquery) bool", (a, _) -> matches(bytes(a, 0), query(a, 1)));
     }
     for (String name : List.of("@@", "@@@", "ts_match_qv")) {
       registry.strict(
-          name + "(tsquery,tsvector) bool", (a, _) -> Matching.matches(vector(a, 1), query(a, 0)));
+          name + "(tsquery,tsvector) bool", (a, _) -> matches(bytes(a, 1), query(a, 0)));
     }
     ofSession(
         registry,

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /// A document as its distinct lexemes, in the order of their code points. The datum's bytes compare
 /// as PostgreSQL compares vectors; `docs/formats/search.md` has their layout.
@@ -125,10 +126,39 @@ public record TsVector(List<Lexeme> lexemes) {
   }
 
   public static TsVector of(byte[] datum) {
+    return read(datum, _ -> true);
+  }
+
+  /// With only the lexemes that begin as a word of the query does, which is all that a match needs.
+  static TsVector partOf(byte[] datum, TsQuery query) {
+    List<byte[]> words = Each.map(query.terms(), it -> it.word().getBytes(UTF_8));
+    return read(
+        datum,
+        start ->
+            Each.any(
+                words,
+                it ->
+                    Arrays.equals(
+                        it,
+                        0,
+                        it.length,
+                        datum,
+                        start,
+                        Math.min(start + it.length, datum.length))));
+  }
+
+  /// @param wanted is given the index at which a word begins
+  private static TsVector read(byte[] datum, IntPredicate wanted) {
     ByteBuffer in = ByteBuffer.wrap(datum).position(4);
     List<Lexeme> lexemes = new ArrayList<>();
     for (int count = in.getInt(); count > 0; count--) {
       boolean stripped = in.get() == 1;
+      if (!wanted.test(in.position())) {
+        in.position(end(in) + 1);
+        int positions = stripped ? 0 : POSITIONS_MAX - (in.get() & 0xff);
+        in.position(in.position() + Short.BYTES * positions);
+        continue;
+      }
       String word = terminated(in);
       Position[] positions = new Position[stripped ? 0 : POSITIONS_MAX - (in.get() & 0xff)];
       for (int i = 0; i < positions.length; i++) {
@@ -142,11 +172,17 @@ public record TsVector(List<Lexeme> lexemes) {
 
   static String terminated(ByteBuffer in) {
     int start = in.position();
-    int end = start;
+    int end = end(in);
+    in.position(end + 1);
+    return new String(in.array(), in.arrayOffset() + start, end - start, UTF_8);
+  }
+
+  /// The index of the next zero byte.
+  private static int end(ByteBuffer in) {
+    int end = in.position();
     while (in.get(end) != 0) {
       end++;
     }
-    in.position(end + 1);
-    return new String(in.array(), in.arrayOffset() + start, end - start, UTF_8);
+    return end;
   }
 }

@@ -193,7 +193,7 @@ public final class TextParser {
       return parseOid(name, SqlType.OID);
     }
     if (type.kind() == TypeKind.REGTYPE) {
-      SqlType named = SqlType.fromName(name);
+      SqlType named = SqlType.fromSettledName(name);
       if (named != null) {
         return (long) named.oid();
       }

@@ -153,6 +153,13 @@ public record SqlType(
     return kind == null ? null : of(kind);
   }
 
+  /// As [#fromName], but null where only the catalog can tell: users may own the names of the types
+  /// of format version 6.
+  public static @Nullable SqlType fromSettledName(String name) {
+    SqlType type = fromName(name);
+    return type == null || type.since() >= 6 ? null : type;
+  }
+
   public int oid() {
     if (element != null) {
       return element.arrayOid();

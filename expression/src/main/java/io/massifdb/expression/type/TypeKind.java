@@ -266,12 +266,7 @@ public enum TypeKind {
 
   /// The oldest format version whose nodes know the type, as far as that matters to this build.
   public int since() {
-    if (this == REGCONFIG || this == REGDICTIONARY) {
-      return 6;
-    }
-    return maker != null || catalogName.equals("regconfig") || catalogName.equals("regdictionary")
-        ? 6
-        : 5;
+    return maker != null || this == REGCONFIG || this == REGDICTIONARY ? 6 : 5;
   }
 
   /// Types whose value is a Java String.

@@ -2,6 +2,7 @@ package io.massifdb.server.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.SqlType;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
@@ -281,7 +282,11 @@ final class WireClient implements AutoCloseable {
         return "user";
       }
       SqlType type = SqlType.fromOid(oid, modifier);
-      return type == null ? "oid " + oid : type.sqlName();
+      if (type == null) {
+        return "oid " + oid;
+      }
+      // PostgreSQL numbers the types of extensions as it does those of users.
+      return Extension.of(type) == null ? type.sqlName() : "user";
     }
 
     String row() {

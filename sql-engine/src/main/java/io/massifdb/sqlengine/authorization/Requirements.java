@@ -210,7 +210,6 @@ final class Requirements {
               };
           case DATABASE -> () -> alterDatabase(name, alter.actions());
           case ROLE -> () -> roles().manage("rename role", name);
-          case EXTENSION -> () -> superuser("alter a built-in object");
         };
     check.run();
   }
@@ -286,8 +285,7 @@ final class Requirements {
             case SCHEMA -> () -> ownSchema(name);
             case DATABASE -> () -> ownDatabase(name);
             case ROLE -> () -> roles().manage("drop role", name);
-            // Users cannot create these, and DROP finds none.
-            case EXTENSION -> () -> {};
+              // Users cannot create these, and DROP finds none.
           };
       check.run();
     }
@@ -367,6 +365,8 @@ final class Requirements {
       case "role" -> roles().manage("comment on role", name);
       // Dumps comment on the extensions that they create, and restores run as any role.
       case "extension" -> {}
+      // Their owners are checked where they are found.
+      case "text search configuration", "text search dictionary" -> {}
       default -> superuser("comment on " + comment.objectKind() + " " + last(name));
     }
   }

@@ -1,10 +1,9 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import static java.util.Objects.requireNonNull;
-
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -12,7 +11,7 @@ import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
@@ -80,31 +79,27 @@ final class ExtensionTexts {
     return qualifier(owner).isEmpty() ? symbol : "OPERATOR(" + qualifier(owner) + symbol + ")";
   }
 
-  /// The text of a constant of type `regconfig`: a user's configuration is stored by its oid.
-  String configuration(String text) {
+  /// The text of a `regconfig` or a `regdictionary`: a user's object is stored by its oid.
+  String searchObject(SearchObject.Kind kind, String text) {
     Long oid =
         text.matches("[0-9]{1,10}")
             ? Long.valueOf(text)
-            : extensions.configurationOid(Quoting.parseIdentifier(text), searchPath);
+            : extensions.oid(kind, Quoting.parseIdentifier(text), searchPath);
     if (oid == null) {
+      // A restore may have left a definition without its extension.
+      if (Configurations.oid(kind.reference(), text) != null) {
+        return text;
+      }
       throw new SqlException(
-          SqlState.UNDEFINED_OBJECT, "text search configuration \"" + text + "\" does not exist");
+          SqlState.UNDEFINED_OBJECT, kind.noun() + " \"" + text + "\" does not exist");
+    }
+    if (stores && oid == Configurations.UNACCENT.oid()) {
+      return Configurations.UNACCENT.name();
     }
     String name =
-        stores && extensions.configuration(oid) != null
+        stores && extensions.installations().find(oid) != null
             ? null
-            : extensions.configurationName(oid, searchPath);
+            : extensions.name(kind, oid, searchPath);
     return name == null ? oid.toString() : name;
-  }
-
-  /// The text of a constant of type `regdictionary`.
-  String dictionary(String text) {
-    Dictionary found = extensions.dictionary(Quoting.parseIdentifier(text));
-    if (found == null) {
-      return text;
-    }
-    return stores
-        ? found.name()
-        : requireNonNull(extensions.dictionaryName(found.oid(), searchPath));
   }
 }

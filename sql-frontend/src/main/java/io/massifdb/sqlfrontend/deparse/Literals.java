@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.deparse;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
@@ -70,8 +71,8 @@ final class Literals {
     }
     String text =
         switch (plain.kind()) {
-          case REGCONFIG -> objects.extensions.configuration(literal.text());
-          case REGDICTIONARY -> objects.extensions.dictionary(literal.text());
+          case REGCONFIG, REGDICTIONARY ->
+              objects.extensions.searchObject(SearchObject.Kind.of(plain.kind()), literal.text());
           default -> spelling.of(literal.text(), type.base().asRead());
         };
     return stores ? new Printed(quoted(text) + cast, Shape.CONSTANT) : labelled(text, plain, label);

@@ -53,7 +53,7 @@ final class AlterParser {
           new RoutineParser(statements)
               .alter(RoutineChange.Word.valueOf(word.value.toUpperCase(java.util.Locale.ROOT)));
       case "extension" -> new ExtensionParser(statements).alter();
-      case "text" -> new ExtensionParser(statements).alterConfiguration();
+      case "text" -> new ExtensionParser(statements).alterSearchObject();
       case "publication" -> new PublicationParser(statements).alter();
       case "role", "user", "group" -> new RoleParser(statements).alter();
       case "trigger" -> new TriggerParser(statements).alter();

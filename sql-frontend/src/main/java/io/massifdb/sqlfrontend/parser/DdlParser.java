@@ -89,7 +89,7 @@ final class DdlParser {
       case "collation" -> new CollationParser(statements).create();
       case "trigger", "constraint" -> new TriggerParser(statements).create(orReplace);
       case "extension" -> new ExtensionParser(statements).create();
-      case "text" -> new ExtensionParser(statements).createConfiguration();
+      case "text" -> new ExtensionParser(statements).createSearchObject();
       case "policy" -> new PolicyParser(statements).create();
       case "function", "procedure", "aggregate" -> new RoutineParser(statements).create(orReplace);
       case "publication" -> new PublicationParser(statements).create();
@@ -343,7 +343,7 @@ final class DdlParser {
       return new ExtensionParser(statements).drop();
     }
     if (word.is("text")) {
-      return new ExtensionParser(statements).dropConfigurations();
+      return new ExtensionParser(statements).dropSearchObjects();
     }
     if (word.is("cast")) {
       return new TypeParser(statements).dropCast();

@@ -7,6 +7,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LP
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SCONST;
 
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.extension.Extension;
@@ -16,12 +17,15 @@ import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
+import org.jspecify.annotations.Nullable;
 
-/// CREATE, ALTER and DROP of extensions and text search configurations, from behind the word
+/// CREATE, ALTER and DROP of extensions and of the objects of text search, from behind the word
 /// EXTENSION or TEXT.
 final class ExtensionParser {
   private final StatementParser statements;
@@ -88,21 +92,48 @@ final class ExtensionParser {
     return words;
   }
 
-  private void configuration(String verb) {
+  private SearchObject.Kind searchKind(String verb) {
     in.expect("search");
     SqlToken kind = in.next();
-    if (kind.is("dictionary") || kind.is("parser") || kind.is("template")) {
+    if (kind.is("parser") || kind.is("template")) {
       throw in.unsupported(verb + " TEXT SEARCH " + kind.value.toUpperCase(Locale.ROOT), kind);
     }
-    if (!kind.is("configuration")) {
+    if (!kind.is("configuration") && !kind.is("dictionary")) {
       throw in.syntaxError(kind);
     }
+    return kind.is("dictionary") ? SearchObject.Kind.DICTIONARY : SearchObject.Kind.CONFIGURATION;
   }
 
-  Statement createConfiguration() throws ParseException {
+  Statement createSearchObject() throws ParseException {
     in.next();
-    configuration("CREATE");
+    SearchObject.Kind kind = searchKind("CREATE");
     SqlIdentifier name = statements.name();
+    return new Statement.DefineExtension(
+        kind == SearchObject.Kind.DICTIONARY ? dictionary(name) : configuration(name));
+  }
+
+  private ExtensionChange dictionary(SqlIdentifier name) throws ParseException {
+    SqlIdentifier template = null;
+    Map<String, String> options = new LinkedHashMap<>();
+    in.expect(LPAREN);
+    do {
+      String option = in.next().value;
+      in.expect(EQ);
+      if (option.equals("template")) {
+        template = in.at(SCONST) ? quotedName() : statements.name();
+      } else {
+        options.put(option, statements.optionValue());
+      }
+    } while (in.accept(COMMA));
+    in.expect(RPAREN);
+    if (template == null) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "text search template is required");
+    }
+    return new ExtensionChange.CreateDictionary(name, template, options);
+  }
+
+  private ExtensionChange configuration(SqlIdentifier name) throws ParseException {
     in.expect(LPAREN);
     boolean copies = in.accept("copy");
     if (!copies) {
@@ -122,20 +153,21 @@ final class ExtensionParser {
       }
     }
     in.expect(RPAREN);
-    return new Statement.DefineExtension(new ExtensionChange.CreateConfiguration(name, source));
+    return new ExtensionChange.CreateConfiguration(name, source);
   }
 
   private SqlIdentifier quotedName() {
     return new SqlIdentifier(Quoting.parseIdentifier(in.next().value), SqlParserPos.ZERO);
   }
 
-  Statement alterConfiguration() throws ParseException {
-    configuration("ALTER");
+  Statement alterSearchObject() throws ParseException {
+    SearchObject.Kind kind = searchKind("ALTER");
     SqlIdentifier name = statements.name();
-    return new Statement.DefineExtension(new ExtensionChange.AlterConfiguration(name, action()));
+    return new Statement.DefineExtension(
+        new ExtensionChange.AlterSearchObject(kind, name, action(kind)));
   }
 
-  private ExtensionChange.Action action() throws ParseException {
+  private ExtensionChange.Action action(SearchObject.Kind kind) throws ParseException {
     if (in.accept("rename", "to")) {
       return new ExtensionChange.Rename(statements.word());
     }
@@ -145,6 +177,20 @@ final class ExtensionParser {
     if (in.accept("set", "schema")) {
       return new ExtensionChange.SetSchema(statements.word());
     }
+    return kind == SearchObject.Kind.DICTIONARY ? optionChanges() : mappingChange();
+  }
+
+  private ExtensionChange.Action optionChanges() {
+    Map<String, @Nullable String> options = new LinkedHashMap<>();
+    in.expect(LPAREN);
+    do {
+      options.put(in.next().value, in.accept(EQ) ? statements.optionValue() : null);
+    } while (in.accept(COMMA));
+    in.expect(RPAREN);
+    return new ExtensionChange.SetOptions(options);
+  }
+
+  private ExtensionChange.Action mappingChange() throws ParseException {
     if (in.accept("drop", "mapping")) {
       boolean ifExists = statements.ifExists();
       in.expect("for");
@@ -165,10 +211,11 @@ final class ExtensionParser {
     return new ExtensionChange.SetMapping(tokens, statements.names(), adds);
   }
 
-  Statement dropConfigurations() throws ParseException {
-    configuration("DROP");
+  Statement dropSearchObjects() throws ParseException {
+    SearchObject.Kind kind = searchKind("DROP");
     boolean ifExists = statements.ifExists();
     return new Statement.DefineExtension(
-        new ExtensionChange.DropConfigurations(statements.names(), ifExists, statements.cascade()));
+        new ExtensionChange.DropSearchObjects(
+            kind, statements.names(), ifExists, statements.cascade()));
   }
 }

@@ -1,11 +1,14 @@
 package io.massifdb.sqlfrontend.tree;
 
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.extension.Extension;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// What CREATE, ALTER and DROP say of extensions and of text search configurations.
+/// What CREATE, ALTER and DROP say of extensions and of text search configurations and
+/// dictionaries.
 public sealed interface ExtensionChange {
 
   /// The command tag.
@@ -15,8 +18,9 @@ public sealed interface ExtensionChange {
       case Update _, Move _ -> "ALTER EXTENSION";
       case Drop _ -> "DROP EXTENSION";
       case CreateConfiguration _ -> "CREATE TEXT SEARCH CONFIGURATION";
-      case AlterConfiguration _ -> "ALTER TEXT SEARCH CONFIGURATION";
-      case DropConfigurations _ -> "DROP TEXT SEARCH CONFIGURATION";
+      case CreateDictionary _ -> "CREATE TEXT SEARCH DICTIONARY";
+      case AlterSearchObject it -> "ALTER TEXT SEARCH " + it.kind();
+      case DropSearchObjects it -> "DROP TEXT SEARCH " + it.kind();
     };
   }
 
@@ -34,23 +38,35 @@ public sealed interface ExtensionChange {
   record CreateConfiguration(SqlIdentifier name, @Nullable SqlIdentifier source)
       implements ExtensionChange {}
 
-  record AlterConfiguration(SqlIdentifier name, Action action) implements ExtensionChange {}
-
-  record DropConfigurations(List<SqlIdentifier> names, boolean ifExists, boolean cascade)
+  record CreateDictionary(SqlIdentifier name, SqlIdentifier template, Map<String, String> options)
       implements ExtensionChange {}
 
-  /// What ALTER TEXT SEARCH CONFIGURATION does.
+  record AlterSearchObject(SearchObject.Kind kind, SqlIdentifier name, Action action)
+      implements ExtensionChange {}
+
+  record DropSearchObjects(
+      SearchObject.Kind kind, List<SqlIdentifier> names, boolean ifExists, boolean cascade)
+      implements ExtensionChange {}
+
+  /// What ALTER TEXT SEARCH does.
   sealed interface Action {}
+
+  sealed interface MappingChange extends Action {
+    List<String> tokens();
+  }
 
   /// @param adds whether the tokens must have no mapping yet
   record SetMapping(List<String> tokens, List<SqlIdentifier> dictionaries, boolean adds)
-      implements Action {}
+      implements MappingChange {}
 
   /// @param tokens empty for all
   record ReplaceDictionary(List<String> tokens, SqlIdentifier old, SqlIdentifier next)
-      implements Action {}
+      implements MappingChange {}
 
-  record DropMapping(List<String> tokens, boolean ifExists) implements Action {}
+  record DropMapping(List<String> tokens, boolean ifExists) implements MappingChange {}
+
+  /// @param options one without a value is removed
+  record SetOptions(Map<String, @Nullable String> options) implements Action {}
 
   record Rename(String name) implements Action {}
 

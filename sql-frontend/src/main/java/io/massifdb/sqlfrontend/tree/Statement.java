@@ -443,9 +443,7 @@ public sealed interface Statement {
     SEQUENCE,
     SCHEMA,
     DATABASE,
-    ROLE,
-
-    EXTENSION
+    ROLE
   }
 
   /// ALTER TABLE, and ALTER INDEX, VIEW, SCHEMA, DATABASE as far as they rename or change the

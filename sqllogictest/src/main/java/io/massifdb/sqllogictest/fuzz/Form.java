@@ -6,6 +6,8 @@ enum Form {
   SET_FUNCTIONS,
   /** Searches and changes through GIN and GiST indexes and exclusion constraints. */
   INVERTED_INDEXES,
+  /** Text search, trigrams, {@code hstore} and {@code ltree}, with and without an index. */
+  SEARCH,
   /** A query and a change under generated policies. */
   POLICIES,
   /** A function with a generated body, and a query that calls it. */

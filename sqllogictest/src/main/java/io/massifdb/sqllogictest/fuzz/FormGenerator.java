@@ -43,6 +43,7 @@ final class FormGenerator {
         switch (form) {
           case SET_FUNCTIONS -> List.of(setFunction());
           case INVERTED_INDEXES -> new InvertedIndexForm(choices).statements();
+          case SEARCH -> new SearchForm(choices).statements();
           case POLICIES -> new PolicyForm(choices, queries, table, tables).statements();
           case ROUTINES -> new RoutineForm(choices, queries, table, row).statements();
           case TYPES -> new TypeForm(choices).statements();

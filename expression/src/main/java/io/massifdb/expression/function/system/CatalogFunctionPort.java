@@ -2,6 +2,7 @@ package io.massifdb.expression.function.system;
 
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.search.Configuration;
+import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
 import java.util.List;
@@ -26,6 +27,11 @@ public interface CatalogFunctionPort {
 
   /// A text search configuration that a user defined.
   default @Nullable Configuration searchConfiguration(long oid) {
+    return null;
+  }
+
+  /// A text search dictionary that a user defined.
+  default @Nullable Dictionary searchDictionary(long oid) {
     return null;
   }
 

@@ -229,7 +229,7 @@ public final class CatalogFunctionSignatures {
         .strict(
             "to_regtype(text) regtype",
             (a, site) -> {
-              SqlType type = SqlType.fromName(Arguments.text(a, 0));
+              SqlType type = SqlType.fromSettledName(Arguments.text(a, 0));
               return type == null
                   ? site.context().catalog().lookUp(TypeKind.REGTYPE, Arguments.text(a, 0))
                   : (Object) (long) type.oid();

@@ -60,7 +60,13 @@ public final class Comparisons {
         && Extension.of(resolved.function()) == Extension.PG_TRGM
         && !new CatalogExtensions(binding.context().catalog(), binding.context().databaseId())
             .provides(Extension.PG_TRGM, null)) {
-      throw Errors.at(position, FunctionLibrary.undefined(name, Value.types(values)));
+      throw Errors.at(
+          position,
+          left.isUnknown() && right.isUnknown()
+              ? new SqlException(
+                  SqlState.AMBIGUOUS_FUNCTION,
+                  "operator is not unique: unknown " + name + " unknown")
+              : FunctionLibrary.undefined(name, Value.types(values)));
     }
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
     // Calcite would take the equality of areas for that of values.

@@ -4,10 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.catalog.extension.DefinedDictionary;
 import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
@@ -15,6 +16,7 @@ import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.OperatorClasses;
 import io.massifdb.expression.search.Configurations;
+import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.system.AccessMethods;
@@ -45,6 +47,7 @@ public final class ExtensionCatalog {
   private static final long OPERATOR_CLASSES = 2616;
   private static final long OPERATOR_FAMILIES = 2753;
   private static final long DICTIONARIES = 3600;
+  private static final long TEMPLATES = 3764;
 
   private final Map<Extension, InstalledExtension> installed = new EnumMap<>(Extension.class);
 
@@ -181,6 +184,7 @@ public final class ExtensionCatalog {
       addMember(rows, OPERATOR_FAMILIES, AccessMethods.oid(each), owner);
     }
     addMember(rows, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
+    addMember(rows, TEMPLATES, DictionaryTemplate.UNACCENT.oid(), Extension.UNACCENT);
   }
 
   private void addMember(RowSet rows, long catalog, long object, @Nullable Extension owner) {
@@ -194,7 +198,7 @@ public final class ExtensionCatalog {
     }
   }
 
-  /// The comments on extensions and on text search configurations.
+  /// The comments on extensions and on the objects of text search.
   public static List<PgDescription.Description> descriptions(DatabaseView database) {
     List<PgDescription.Description> all = new ArrayList<>();
     Installations installations = names(database).installations();
@@ -203,13 +207,18 @@ public final class ExtensionCatalog {
           .ifPresent(
               it -> all.add(new PgDescription.Description(oid(each.extension()), OID, 0, it)));
     }
-    for (DefinedConfiguration each : installations.configurations()) {
-      Optional.ofNullable(each.comment())
-          .ifPresent(it ->
-              all.add(
-                  new PgDescription.Description(each.oid(), SearchCatalog.CONFIGURATIONS, 0, it)));
+    for (SearchObject each : installations.searchObjects()) {
+      long catalog =
+          each instanceof DefinedDictionary ? DICTIONARIES : SearchCatalog.CONFIGURATIONS;
+      Optional.ofNullable(each.header().comment())
+          .ifPresent(it -> all.add(new PgDescription.Description(each.oid(), catalog, 0, it)));
     }
     return all;
+  }
+
+  /// Whether the search path has the objects of this extension, or of none.
+  public static boolean isVisible(@Nullable Extension owner, DatabaseView database) {
+    return owner == null || names(database).qualifier(owner, database.searchPath()).isEmpty();
   }
 
   /// The name of an extension's type, with the schema unless the search path has it.

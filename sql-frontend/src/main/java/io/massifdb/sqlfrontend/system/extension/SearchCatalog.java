@@ -1,12 +1,14 @@
 package io.massifdb.sqlfrontend.system.extension;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.catalog.extension.DefinedDictionary;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -14,14 +16,15 @@ import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_ts_config` and the other catalogs of text search.
 public final class SearchCatalog {
   static final long CONFIGURATIONS = 3602;
   private static final long PARSER = 3722;
-  private static final long SIMPLE_TEMPLATE = 3727;
-  private static final long SNOWBALL_TEMPLATE = 13_150;
 
   private SearchCatalog() {}
 
@@ -37,30 +40,39 @@ public final class SearchCatalog {
                     .set("oid", PARSER)
                     .set("prsname", "default")
                     .set("prsnamespace", SystemSchemas.PG_CATALOG_OID)),
-        ExtensionCatalog.table(
-            "pg_ts_template",
-            (rows, _) -> {
-              template(rows, SIMPLE_TEMPLATE, "simple");
-              template(rows, SNOWBALL_TEMPLATE, "snowball");
-            }));
+        ExtensionCatalog.table("pg_ts_template", SearchCatalog::templates));
   }
 
-  private static void template(RowSet rows, long oid, String name) {
-    rows.add()
-        .set("oid", oid)
-        .set("tmplname", name)
-        .set("tmplnamespace", SystemSchemas.PG_CATALOG_OID);
+  /// Of a template and its built-in dictionaries; 0 if the database lacks them.
+  private static long schema(DictionaryTemplate template, ExtensionCatalog extensions) {
+    return extensions.namespace(
+        template == DictionaryTemplate.UNACCENT ? Extension.UNACCENT : null);
   }
 
-  private static List<DefinedConfiguration> defined(DatabaseView database) {
-    return ExtensionCatalog.names(database).installations().configurations();
+  private static void templates(RowSet rows, DatabaseView database) {
+    ExtensionCatalog extensions = new ExtensionCatalog(database);
+    for (DictionaryTemplate each : DictionaryTemplate.values()) {
+      if (schema(each, extensions) != 0) {
+        rows.add()
+            .set("oid", each.oid())
+            .set("tmplname", each.sqlName())
+            .set("tmplnamespace", schema(each, extensions));
+      }
+    }
+  }
+
+  private static <T extends SearchObject> List<T> defined(Class<T> kind, DatabaseView database) {
+    return ExtensionCatalog.names(database).installations().searchObjects().stream()
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .toList();
   }
 
   private static void configurations(RowSet rows, DatabaseView database) {
     Configurations.all()
         .forEach(it ->
             configuration(rows, it, SystemSchemas.PG_CATALOG_OID, DatabaseView.BOOTSTRAP_ROLE));
-    defined(database)
+    defined(DefinedConfiguration.class, database)
         .forEach(it ->
             configuration(rows, it.configuration(), it.schemaId(), database.roleOid(it.owner())));
   }
@@ -76,7 +88,7 @@ public final class SearchCatalog {
 
   private static void mappings(RowSet rows, DatabaseView database) {
     List<Configuration> all = new ArrayList<>(Configurations.all());
-    defined(database).forEach(it -> all.add(it.configuration()));
+    defined(DefinedConfiguration.class, database).forEach(it -> all.add(it.configuration()));
     for (Configuration configuration : all) {
       configuration
           .mapping()
@@ -95,42 +107,52 @@ public final class SearchCatalog {
   private static void dictionaries(RowSet rows, DatabaseView database) {
     ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (Dictionary each : Configurations.dictionaries()) {
-      long schema =
-          extensions.namespace(each instanceof Dictionary.Unaccenting ? Extension.UNACCENT : null);
+      long schema = schema(DictionaryTemplate.of(each), extensions);
       if (schema != 0) {
-        rows.add()
-            .set("oid", each.oid())
-            .set("dictname", each.name())
+        dictionary(rows, each, builtInOptions(each))
             .set("dictnamespace", schema)
-            .set("dictowner", DatabaseView.BOOTSTRAP_ROLE)
-            .set(
-                "dicttemplate",
-                each instanceof Dictionary.Snowball ? SNOWBALL_TEMPLATE : SIMPLE_TEMPLATE)
-            .set("dictinitoption", each instanceof Dictionary.Snowball it ? options(it) : null);
+            .set("dictowner", DatabaseView.BOOTSTRAP_ROLE);
       }
+    }
+    for (DefinedDictionary each : defined(DefinedDictionary.class, database)) {
+      dictionary(rows, each.dictionary(), each.options())
+          .set("dictnamespace", each.schemaId())
+          .set("dictowner", database.roleOid(each.owner()));
     }
   }
 
-  private static String options(Dictionary.Snowball dictionary) {
-    String quoted = "'" + dictionary.language() + "'";
-    return "language = " + quoted + (dictionary.hasStopWords() ? ", stopwords = " + quoted : "");
+  private static RowSet.Row dictionary(
+      RowSet rows, Dictionary dictionary, Map<String, String> options) {
+    String text =
+        options.entrySet().stream()
+            .map(it -> it.getKey() + " = " + Quoting.literal(it.getValue()))
+            .collect(Collectors.joining(", "));
+    return rows.add()
+        .set("oid", dictionary.oid())
+        .set("dictname", dictionary.name())
+        .set("dicttemplate", DictionaryTemplate.of(dictionary).oid())
+        .set("dictinitoption", text.isEmpty() ? null : text);
+  }
+
+  private static Map<String, String> builtInOptions(Dictionary dictionary) {
+    return switch (dictionary) {
+      case Dictionary.Simple _ -> Map.of();
+      case Dictionary.Unaccenting _ -> Map.of("rules", "unaccent");
+      case Dictionary.Snowball it when it.hasStopWords() ->
+          new TreeMap<>(Map.of("language", it.language(), "stopwords", it.stopWords()));
+      case Dictionary.Snowball it -> Map.of("language", it.language());
+    };
   }
 
   /// The oid behind the text of a `regconfig` or a `regdictionary`.
   public static @Nullable Long lookUp(TypeKind kind, List<String> name, DatabaseView database) {
-    CatalogExtensions names = ExtensionCatalog.names(database);
-    if (kind == TypeKind.REGCONFIG) {
-      return names.configurationOid(name, database.searchPath());
-    }
-    Dictionary found = names.dictionary(name);
-    return found == null ? null : found.oid();
+    return ExtensionCatalog.names(database)
+        .oid(SearchObject.Kind.of(kind), name, database.searchPath());
   }
 
   public static @Nullable String display(TypeKind kind, long oid, DatabaseView database) {
-    CatalogExtensions names = ExtensionCatalog.names(database);
-    return kind == TypeKind.REGCONFIG
-        ? names.configurationName(oid, database.searchPath())
-        : names.dictionaryName(oid, database.searchPath());
+    return ExtensionCatalog.names(database)
+        .name(SearchObject.Kind.of(kind), oid, database.searchPath());
   }
 
   public static @Nullable Boolean isVisible(TypeKind kind, long oid, DatabaseView database) {

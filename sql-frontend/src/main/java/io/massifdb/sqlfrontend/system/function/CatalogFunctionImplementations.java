@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.catalog.extension.DefinedDictionary;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.catalog.routine.CatalogRoutines;
@@ -15,6 +16,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.search.Configuration;
+import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
@@ -78,8 +80,18 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
 
   @Override
   public @Nullable Configuration searchConfiguration(long oid) {
-    DefinedConfiguration defined = ExtensionCatalog.names(database).configuration(oid);
-    return defined == null ? null : defined.configuration();
+    return ExtensionCatalog.names(database).installations().find(oid)
+            instanceof DefinedConfiguration it
+        ? it.configuration()
+        : null;
+  }
+
+  @Override
+  public @Nullable Dictionary searchDictionary(long oid) {
+    return ExtensionCatalog.names(database).installations().find(oid)
+            instanceof DefinedDictionary it
+        ? it.dictionary()
+        : null;
   }
 
   @Override
@@ -264,8 +276,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   private @Nullable Boolean functionIsVisible(long oid) {
-    if (FunctionCatalog.function(oid) != null) {
-      return true;
+    FunctionCatalog.Entry builtIn = FunctionCatalog.function(oid);
+    if (builtIn != null) {
+      return ExtensionCatalog.isVisible(ExtensionCatalog.owner(builtIn), database);
     }
     return RoutineRows.of(oid, database)
         .map(it -> CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()))
@@ -275,7 +288,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   /// Null for what is no type; false where another type of this name comes first in the path.
   private @Nullable Boolean typeIsVisible(long oid) {
     if (TypeCatalog.byOid(oid) != null) {
-      return true;
+      return ExtensionCatalog.isVisible(ExtensionCatalog.ownerOfType(oid), database);
     }
     return database
         .type(oid)

@@ -9,6 +9,7 @@ import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
@@ -161,16 +162,24 @@ final class RegisteredNames {
     }
     String name = matcher.group("name") + matcher.group("rest");
     SqlType type = SqlType.fromName(name.strip());
+    if (type != null && type.kind().since() >= 6) {
+      // A user's type may have the name, and an extension's may be missing.
+      SqlType own = userType(name.strip());
+      if (own != null || Extension.of(type) != null) {
+        return own == null ? null : oid(own, matcher);
+      }
+    }
     if (type == null && (name.contains(".") || name.contains("\""))) {
       type = qualifiedType(name);
     }
     if (type == null) {
       type = userType(name.strip());
     }
-    if (type == null) {
-      return null;
-    }
-    if (matcher.group("array").isBlank()) {
+    return type == null ? null : oid(type, matcher);
+  }
+
+  private static @Nullable Long oid(SqlType type, Matcher written) {
+    if (written.group("array").isBlank()) {
       return (long) type.catalogOid();
     }
     DomainType domain = type.domain();
