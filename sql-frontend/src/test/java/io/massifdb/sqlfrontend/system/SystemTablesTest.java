@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.expression.type.TypeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.eval.EvaluationContext;
@@ -135,8 +136,10 @@ class SystemTablesTest {
     SystemTable types = SystemTables.standard().findInPgCatalog("pg_type").orElseThrow();
     Set<Object> oids = new LinkedHashSet<>();
     types.rows(CONTEXT).forEach(row -> oids.add(String.valueOf(row.getFirst())));
-    for (io.massifdb.expression.type.TypeKind kind :
-        io.massifdb.expression.type.TypeKind.values()) {
+    for (TypeKind kind : TypeKind.values()) {
+      if (Set.of("citext", "hstore", "ltree", "lquery", "ltxtquery").contains(kind.catalogName())) {
+        continue; // listed once their extension is created
+      }
       if (kind.oid() != 0) {
         assertThat(oids).contains(Integer.toString(kind.oid()));
       }
