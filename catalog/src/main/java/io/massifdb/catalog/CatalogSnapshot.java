@@ -252,6 +252,11 @@ public final class CatalogSnapshot {
     return indexed(Kind.OWNED_SEQUENCE, tableId, SequenceDescriptor.class);
   }
 
+  /// Those of a serial or identity column, and those that OWNED BY gave it.
+  public List<SequenceDescriptor> ownedSequences(long tableId, int columnId) {
+    return ownedSequences(tableId).stream().filter(it -> it.ownerColumnId() == columnId).toList();
+  }
+
   /// The tables that have a foreign key to this one, which may be among them. A plan may depend on
   /// those keys and on nothing else of the tables: a commit that changes a key also makes a new
   /// version of the referenced table.

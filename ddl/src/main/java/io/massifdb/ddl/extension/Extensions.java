@@ -90,8 +90,7 @@ public final class Extensions {
     return SchemaChange.nothing(
         context.catalog(),
         "00000",
-        "%s EXTENSION %s has no effect: its functions are built in"
-            .formatted(verb, extension.sqlName()));
+        "%s EXTENSION \"%s\" has no effect".formatted(verb, extension.sqlName()));
   }
 
   /// An earlier version is served by the present one, which has all that it had.

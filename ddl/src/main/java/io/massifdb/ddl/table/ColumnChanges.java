@@ -12,7 +12,6 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -189,11 +188,11 @@ public final class ColumnChanges {
                     without(catalog.table(table.id()).orElse(table), column)),
                 context.with(catalog))
             .catalog();
-    long sequence = column.ownedSequenceId();
-    return SchemaChange.of(
-        sequence == 0
-            ? catalog
-            : Dependents.without(sequence, 0, context.with(catalog.withoutRelation(sequence))));
+    for (SequenceDescriptor owned : catalog.ownedSequences(table.id(), columnId)) {
+      catalog =
+          Dependents.without(owned.id(), 0, context.with(catalog.withoutRelation(owned.id())));
+    }
+    return SchemaChange.of(catalog);
   }
 
   private static List<String> dependants(
@@ -204,8 +203,7 @@ public final class ColumnChanges {
     List<String> found =
         new ArrayList<>(Dependents.lines(Dependents.ofColumn(table, column.id(), catalog), object));
     found.addAll(Dependents.lines(Dependents.triggersOf(table, column.id()), object));
-    Relation sequence = catalog.relation(column.ownedSequenceId()).orElse(null);
-    if (sequence != null) {
+    for (SequenceDescriptor sequence : catalog.ownedSequences(table.id(), column.id())) {
       List<Definition> others =
           catalog.dependents(sequence.id()).stream()
               .filter(it ->

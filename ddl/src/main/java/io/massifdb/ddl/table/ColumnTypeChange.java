@@ -89,7 +89,8 @@ final class ColumnTypeChange {
               .formatted(column.name(), set.type().sqlName()));
     }
     SchemaChange change =
-        withSequence(replaced(table, column, set, context), column, set.type(), context);
+        withSequences(
+            replaced(table, column, set, context), table.id(), column, set.type(), context);
     TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
     ColumnDescriptor retyped = column(changed, set.column());
     String value = retyped.defaultSql();
@@ -217,25 +218,26 @@ final class ColumnTypeChange {
     return change;
   }
 
-  /** The sequence of an identity column has the type of the column. */
-  private static SchemaChange withSequence(
-      SchemaChange change, ColumnDescriptor column, SqlType type, DdlContext context) {
-    if (!(change.catalog().relation(column.ownedSequenceId()).orElse(null)
-        instanceof SequenceDescriptor sequence)) {
-      return change;
+  /** Owned sequences follow the column to its new id. That of an identity takes its type too. */
+  private static SchemaChange withSequences(
+      SchemaChange replaced,
+      long tableId,
+      ColumnDescriptor column,
+      SqlType type,
+      DdlContext context) {
+    int newId =
+        replaced.catalog().table(tableId).orElseThrow().column(column.name()).orElse(column).id();
+    SchemaChange change = replaced;
+    for (SequenceDescriptor sequence : replaced.catalog().ownedSequences(tableId, column.id())) {
+      SequenceDescriptor owned = newId == column.id() ? sequence : sequence.ownedBy(tableId, newId);
+      change =
+          change.then(
+              column.filling().isIdentity() && column.ownedSequenceId() == sequence.id()
+                  ? Sequences.alter(
+                      owned, Statement.SequenceOptions.ofType(type), context.with(change.catalog()))
+                  : SchemaChange.of(change.catalog().with(owned)));
     }
-    TableDescriptor table = change.catalog().table(sequence.ownerTableId()).orElse(null);
-    SequenceDescriptor owned =
-        table == null
-                || sequence.ownerColumnId() != column.id()
-                || table.column(column.name()).orElse(column).id() == column.id()
-            ? sequence
-            : sequence.ownedBy(table.id(), table.column(column.name()).orElse(column).id());
-    return change.then(
-        column.filling().isIdentity()
-            ? Sequences.alter(
-                owned, Statement.SequenceOptions.ofType(type), context.with(change.catalog()))
-            : SchemaChange.of(change.catalog().with(owned)));
+    return change;
   }
 
   /** The constraints that are left at the end of the statement must hold of all new values. */

@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.system;
 
-import io.massifdb.expression.type.TypeKind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Vector;
 import java.io.IOException;
 import java.io.InputStream;

@@ -385,7 +385,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     return null;
   }
 
-  /// The sequence of a serial column, qualified; null if the column has none.
+  /// The sequence that a column owns, qualified; null if the column has none.
   private @Nullable String serialSequence(String table, String column) {
     long oid = names.existingRelation(table);
     TableDescriptor found = database.table(oid).orElse(null);
@@ -394,9 +394,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
           SqlState.UNDEFINED_COLUMN,
           "column \"" + column + "\" of relation \"" + table + "\" does not exist");
     }
-    long sequenceId = found.column(column).orElseThrow().ownedSequenceId();
-    return database
-        .relation(sequenceId)
+    return database.catalog().ownedSequences(oid, found.column(column).orElseThrow().id()).stream()
+        .findFirst()
+        .flatMap(sequence -> database.relation(sequence.id()))
         .map(sequence -> ObjectDefinitions.qualified(sequence.schema(), sequence.name()))
         .orElse(null);
   }
