@@ -466,3 +466,12 @@ update job set locked = true where id = 3;
 update job set locked = false where id = 1;
 select id from job where available and id % 2 = 1;
 select grantee, privilege_type, is_grantable::text from information_schema.routine_privileges where routine_name = 'tries' order by 1;
+
+-- section: PL/pgSQL: rows, cursors and times
+create domain short_pair as pair check (length((value).b) < 2);
+do $$ declare p short_pair := (1, 'a'); begin p.a := 2; p.b := 'long'; end $$;
+do $$ declare c constant refcursor; begin open c for select 1; end $$;
+create function holes() returns setof pair language plpgsql as $$ declare p pair; begin return next p; end $$;
+select holes();
+create function ranged(anyelement) returns anyrange language plpgsql as $$ begin end $$;
+do $$ declare began timestamptz := statement_timestamp(); begin perform pg_sleep(0.005); commit; assert (select statement_timestamp() from item limit 1) = began and now() > began; end $$;

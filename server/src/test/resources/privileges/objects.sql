@@ -49,6 +49,7 @@ CREATE FUNCTION calling() RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM t
 CREATE FUNCTION wrapping() RETURNS int LANGUAGE sql AS 'SELECT f(1)';
 CREATE PROCEDURE p() LANGUAGE sql AS 'SELECT 1';
 CREATE AGGREGATE total(int) (sfunc = int4pl, stype = int);
+CREATE OPERATOR !! (rightarg = int, function = f);
 CREATE VIEW with_call AS SELECT f(1);
 REVOKE ALL ON ROUTINE f, p, total FROM PUBLIC;
 GRANT ALL ON ROUTINE f, p, total TO m_grantee;

@@ -104,10 +104,10 @@ public final class Dependencies {
     return constraint != null && constraint.referencedTableId() == dropped.id();
   }
 
-  /** As messages about dependencies name it; there every routine is a function. */
+  /** As messages about dependencies name it; there procedures and aggregates are functions. */
   static String describe(Relation relation) {
     return relation instanceof RoutineDescriptor routine
-        ? "function " + routine.signature()
+        ? (routine.isOperator() ? "operator " : "function ") + routine.signature()
         : relation.kindName() + " " + relation.name();
   }
 

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A function, a procedure or an aggregate of a user's. Routines have a name space of their own, in
-/// which the types of the inputs belong to the name.
+/// A function, a procedure, an aggregate or an operator of a user's. Routines have a name space of
+/// their own, in which the types of the inputs belong to the name.
 ///
 /// @param result of one row. Several outputs, or any of a procedure, make a record with their names
 public record RoutineDescriptor(
@@ -42,7 +42,9 @@ public record RoutineDescriptor(
   public enum Kind {
     FUNCTION,
     PROCEDURE,
-    AGGREGATE;
+    AGGREGATE,
+    /// Its name is its symbol, and the one reference of its body is its function.
+    OPERATOR;
 
     public String word() {
       return name().toLowerCase(Locale.ROOT);
@@ -52,6 +54,15 @@ public record RoutineDescriptor(
   public RoutineDescriptor {
     privileges = List.copyOf(privileges);
     parameters = List.copyOf(parameters);
+  }
+
+  public boolean isOperator() {
+    return kind == Kind.OPERATOR;
+  }
+
+  /// Of an operator.
+  public long functionId() {
+    return body.references().getFirst();
   }
 
   public List<RoutineParameter> inputs() {
@@ -68,8 +79,8 @@ public record RoutineDescriptor(
 
   /// As messages name it: `f(integer,text)`.
   public String signature() {
-    return Quoting.identifier(name)
-        + "("
+    return (isOperator() ? name : Quoting.identifier(name))
+        + (isOperator() && parameters.size() == 1 ? "(NONE," : "(")
         + String.join(",", Each.map(inputTypes(), SqlType::displayName))
         + ")";
   }

@@ -1,5 +1,7 @@
 package io.massifdb.catalog.routine;
 
+import io.massifdb.expression.extension.Extension;
+
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
@@ -74,7 +76,7 @@ public final class CatalogRoutines {
   /// Its name, with the schema unless the search path leads to it.
   public static String visibleName(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
-    String name = Quoting.identifier(routine.name());
+    String name = routine.isOperator() ? routine.name() : Quoting.identifier(routine.name());
     return isVisible(routine, catalog, searchPath)
         ? name
         : Quoting.identifier(catalog.schema(routine.schemaId()).orElseThrow().name()) + "." + name;
@@ -82,11 +84,18 @@ public final class CatalogRoutines {
 
   public static boolean isVisible(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
-    return visible(List.of(routine.name()), catalog, routine.databaseId(), searchPath).stream()
+    return !isHiddenByBuiltIn(routine, catalog, searchPath) && visible(List.of(routine.name()), catalog, routine.databaseId(), searchPath).stream()
         .filter(it -> areSame(it.inputTypes(), routine.inputTypes()))
         .findFirst()
         .filter(it -> it.id() == routine.id())
         .isPresent();
+  }
+
+  private static boolean isHiddenByBuiltIn(RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
+    List<String> path = CatalogNames.withImplicit(searchPath);
+    String schema = catalog.schema(routine.schemaId()).orElseThrow().name();
+    return path.indexOf("pg_catalog") < path.indexOf(schema)
+        && Each.any(FunctionLibrary.functions(routine.name()), it -> Extension.of(it) == null && areSame(it.arguments(), routine.inputTypes()));
   }
 
   /// Whether a call of this name may give another value each time, built-in or not.

@@ -172,7 +172,8 @@ public final class Grants {
         catalog.schema(context.databaseId(), last(schemaName)).map(SchemaDescriptor::id).orElse(0L);
     for (RoutineDescriptor routine : catalog.routinesIn(schemaId)) {
       boolean procedure = routine.kind() == RoutineDescriptor.Kind.PROCEDURE;
-      if (!statement.objectKind().equals(procedure ? "all functions" : "all procedures")) {
+      if (!routine.isOperator()
+          && !statement.objectKind().equals(procedure ? "all functions" : "all procedures")) {
         change = change.then(routine(routine, change.catalog()));
       }
     }

@@ -202,6 +202,18 @@ final class RoutineDefinition {
     return implied;
   }
 
+  /// A polymorphic type needs an input of its family, and a range needs a range.
+  private static boolean isDetermined(SqlType type, List<RoutineParameter> parameters) {
+    String name = type.sqlName();
+    return !type.kind().isPolymorphic()
+        || parameters.stream()
+            .filter(it -> it.mode().isInput() && it.type().kind().isPolymorphic())
+            .map(it -> it.type().sqlName())
+            .anyMatch(it ->
+                it.startsWith("anycompatible") == name.startsWith("anycompatible")
+                    && (it.endsWith("range") || !name.endsWith("range")));
+  }
+
   private static void checkPseudoTypes(
       List<RoutineParameter> parameters, SqlType result, RoutineBody body) {
     boolean sql = body.language().equals(RoutineBody.SQL);
@@ -210,9 +222,8 @@ final class RoutineDefinition {
     if (polymorphic && body.isStandard()) {
       throw invalid("SQL function with unquoted function body cannot have polymorphic arguments");
     }
-    if (!polymorphic
-        && (result.kind().isPolymorphic()
-            || Each.any(parameters, it -> it.type().kind().isPolymorphic()))) {
+    if (!isDetermined(result, parameters)
+        || !Each.all(parameters, it -> isDetermined(it.type(), parameters))) {
       throw invalid("cannot determine result data type");
     }
     if (isOpaque(result)

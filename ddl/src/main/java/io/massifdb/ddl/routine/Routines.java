@@ -35,6 +35,7 @@ public final class Routines {
     return switch (change) {
       case RoutineChange.Create it -> RoutineDefinition.create(it, options, context);
       case RoutineChange.CreateAggregate it -> AggregateDefinition.create(it, options, context);
+      case RoutineChange.CreateOperator it -> OperatorDefinition.create(it, context);
       case RoutineChange.Alter it ->
           SchemaChange.of(context.catalog().with(altered(it, options, context)));
       case RoutineChange.Drop it -> drop(it, context);

@@ -134,8 +134,9 @@ public final class Signatures {
 
   private static boolean isOfKind(RoutineDescriptor routine, Word word) {
     return switch (word) {
-      case ROUTINE -> true;
-      case FUNCTION -> routine.kind() != RoutineDescriptor.Kind.PROCEDURE;
+      case ROUTINE -> !routine.isOperator();
+      case OPERATOR -> routine.isOperator();
+      case FUNCTION -> routine.kind() != RoutineDescriptor.Kind.PROCEDURE && !routine.isOperator();
       case PROCEDURE -> routine.kind() == RoutineDescriptor.Kind.PROCEDURE;
       case AGGREGATE -> routine.kind() == RoutineDescriptor.Kind.AGGREGATE;
     };

@@ -9,6 +9,7 @@ public enum Ignored {
   VACUUM(false, "Old row versions are removed in the background."),
   CLUSTER(false, "Rows are always stored in primary key order."),
   CHECKPOINT(false, "A commit is durable when it returns."),
+  OPERATOR_OPTION(false, "The planner takes an operator for a call of its function."),
   AGGREGATE_OPTION(false, "An aggregate is computed by its transition and final functions."),
 
   RULE(false, "MassifDB has no rules."),

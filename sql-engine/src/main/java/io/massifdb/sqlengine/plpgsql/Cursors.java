@@ -24,6 +24,9 @@ record Cursors(Frame frame, Expressions expressions, Statements statements) {
     }
     Statements.Ready ready = statements.single(open.query());
     String name = frame.get(open.slot()).text(frame.evaluation());
+    if (name == null) {
+      frame.variable(open.slot()).requireWritable();
+    }
     frame.assign(
         open.slot(),
         Datum.ofText(

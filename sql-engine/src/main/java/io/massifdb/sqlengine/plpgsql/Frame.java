@@ -140,7 +140,9 @@ final class Frame {
     if (place.fields().isEmpty()) {
       assign(slot, datum);
     } else {
-      values[slot] = withField(get(slot), place.fields(), datum, slot);
+      RecordValue changed = withField(get(slot), place.fields(), datum, slot);
+      // A domain over a row checks all of it.
+      values[slot] = convert(new Datum(changed, types[slot].base()), types[slot]);
     }
   }
 

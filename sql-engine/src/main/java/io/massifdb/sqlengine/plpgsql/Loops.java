@@ -122,6 +122,7 @@ final class Loops {
 
   private void cursor(Command.Turns.CursorRows rows) {
     RoutineCursors cursors = frame.runtime.cursors();
+    Datum before = frame.get(rows.open().slot());
     interpreter.cursors.open(rows.open());
     String name = interpreter.cursors.name(rows.open().slot());
     try {
@@ -138,6 +139,7 @@ final class Loops {
       }
     } finally {
       cursors.closeIfOpen(name);
+      frame.assign(rows.open().slot(), before);
     }
   }
 

@@ -20,6 +20,7 @@ import io.massifdb.sqlfrontend.plpgsql.Program;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -244,7 +245,12 @@ public final class PlRoutine implements CompiledRoutine {
 
     @Override
     public void next(@Nullable Datum value) {
-      sink.accept(value == null ? outputs(frame) : result(value, frame));
+      RowType row = instance.result().row();
+      if (value != null && value.value() == null && row != null) {
+        sink.accept(new RecordValue(row.types(), Collections.nCopies(row.types().size(), null)));
+      } else {
+        sink.accept(value == null ? outputs(frame) : result(value, frame));
+      }
     }
 
     @Override

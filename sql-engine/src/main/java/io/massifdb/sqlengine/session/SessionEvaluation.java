@@ -37,6 +37,7 @@ public final class SessionEvaluation implements EvaluationContext {
   private final SessionResources resources;
   private final SqlServices services;
   private final List<@Nullable Object> parameters;
+  private final long madeMicros;
   private final long statementMicros;
   private @Nullable CatalogFunctionImplementations catalogFunctions;
   private String zoneName = "";
@@ -53,7 +54,8 @@ public final class SessionEvaluation implements EvaluationContext {
     this.transaction = transaction;
     this.resources = resources;
     this.parameters = parameters;
-    this.statementMicros = services.nowMicros();
+    this.madeMicros = services.nowMicros();
+    this.statementMicros = transaction.statementMicros(madeMicros);
   }
 
   @Override
@@ -119,7 +121,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long transactionMicros() {
-    return transaction.beganMicros(statementMicros);
+    return transaction.beganMicros(madeMicros);
   }
 
   @Override

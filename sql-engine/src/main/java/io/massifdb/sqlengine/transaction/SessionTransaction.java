@@ -85,6 +85,7 @@ public final class SessionTransaction {
   private boolean clientHasSeen;
   private boolean exported;
   private boolean nested;
+  private long outerStatementMicros;
 
   private long nestedEffects;
   private long lastingEffects;
@@ -673,6 +674,14 @@ public final class SessionTransaction {
 
   public boolean isNested() {
     return nested;
+  }
+
+  /** When the client's statement began, for one that begins now or is nested in it. */
+  public long statementMicros(long nowMicros) {
+    if (!nested) {
+      outerStatementMicros = nowMicros;
+    }
+    return outerStatementMicros;
   }
 
   /**

@@ -71,6 +71,9 @@ final class CallPrinter {
           printer.objects.of(printer.type(call)) + "(" + arguments(call) + ")", Shape.CALL);
     }
     RoutineDescriptor routine = printer.resolutions.routine(call);
+    if (routine != null && routine.isOperator()) {
+      return new PredicatePrinter(printer, conversions).defined(routine, call.arguments());
+    }
     boolean keyword = routine == null && KEYWORDS.contains(name);
     StringBuilder text =
         new StringBuilder(

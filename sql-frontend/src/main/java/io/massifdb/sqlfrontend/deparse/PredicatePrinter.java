@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.deparse;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -34,12 +35,31 @@ final class PredicatePrinter {
 
   Printed operator(Expr.Operator operator) {
     Expr left = operator.left();
+    RoutineDescriptor defined = printer.resolutions.routine(operator);
+    if (defined != null) {
+      return defined(
+          defined, left == null ? List.of(operator.right()) : List.of(left, operator.right()));
+    }
     if (left == null) {
       String operand = printer.operand(conversions.shown(operator.right()));
       return printer.operation(
           spelled(operator.symbol(), operator.right()) + " " + operand, Shape.OPERATION);
     }
     return binary(operator.symbol(), left, operator.right());
+  }
+
+  /// A user's operator is stored as a call of its id.
+  Printed defined(RoutineDescriptor operator, List<Expr> operands) {
+    String name = printer.objects.ofRoutine(operator);
+    List<Printed> shown = Each.map(operands, conversions::shown);
+    if (printer.stores()) {
+      return new Printed(
+          name + "(" + String.join(", ", Each.map(shown, Printed::text)) + ")", Shape.CALL);
+    }
+    String symbol = name.equals(operator.name()) ? name : "OPERATOR(" + name + ")";
+    return shown.size() == 1
+        ? printer.operation(symbol + " " + printer.operand(shown.getFirst()), Shape.OPERATION)
+        : binary(symbol, shown.getFirst(), shown.getLast());
   }
 
   private Printed binary(String symbol, Expr left, Expr right) {

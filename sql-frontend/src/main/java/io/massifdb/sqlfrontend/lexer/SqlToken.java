@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.lexer;
 
 import io.massifdb.sqlfrontend.parser.generated.Token;
+import org.jspecify.annotations.Nullable;
 
 /// A token with its place in the text. Words that are not reserved are identifiers.
 public final class SqlToken extends Token {
@@ -18,6 +19,9 @@ public final class SqlToken extends Token {
 
   /// For an opening parenthesis or bracket the index of the closing one, else -1.
   public int partner = -1;
+
+  /// Of an operator that is written with its schema.
+  public @Nullable String schema;
 
   public SqlToken(int kind, String image, String value, boolean quoted, int start, int end) {
     this.kind = kind;

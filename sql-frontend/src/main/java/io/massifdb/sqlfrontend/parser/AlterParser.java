@@ -49,7 +49,7 @@ final class AlterParser {
       case "range" -> new ZoneParser(statements).alterRange();
       case "sequence" -> sequence();
       case "policy" -> new PolicyParser(statements).alter();
-      case "function", "procedure", "aggregate", "routine" ->
+      case "function", "procedure", "aggregate", "routine", "operator" ->
           new RoutineParser(statements)
               .alter(RoutineChange.Word.valueOf(word.value.toUpperCase(java.util.Locale.ROOT)));
       case "extension" -> new ExtensionParser(statements).alter();
@@ -68,7 +68,7 @@ final class AlterParser {
         yield new Statement.AlterLargeObject(oid, new RoleParser(statements).role());
       }
       case "default" -> new UtilityParser(statements).grantByDefault();
-      case "system", "language", "operator", "subscription" ->
+      case "system", "language", "subscription" ->
           throw in.unsupported("ALTER " + word.value.toUpperCase(java.util.Locale.ROOT), word);
       default -> throw in.syntaxError(word);
     };

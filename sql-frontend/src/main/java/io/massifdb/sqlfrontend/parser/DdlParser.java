@@ -93,8 +93,8 @@ final class DdlParser {
       case "policy" -> new PolicyParser(statements).create();
       case "function", "procedure", "aggregate" -> new RoutineParser(statements).create(orReplace);
       case "publication" -> new PublicationParser(statements).create();
+      case "operator" -> new OperatorParser(statements).create();
       case "rule",
-          "operator",
           "language",
           "subscription",
           "server",

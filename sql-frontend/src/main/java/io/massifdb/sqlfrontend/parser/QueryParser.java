@@ -347,26 +347,40 @@ public class QueryParser extends MassifGrammar {
           text.startsWith("-") ? text.substring(1) : "-" + text,
           operator.beginColumn);
     }
-    return new Expr.Operator(symbol(operator, false), null, operand, operator.beginColumn);
+    return binary(operator, null, operand);
   }
 
   @Override
   protected Token qualifiedOperator() {
     SqlToken first = (SqlToken) getToken(0);
     expect(LPAREN);
-    while (at(IDENT)) {
-      next();
-      expect(DOT);
-    }
-    SqlToken symbol = next();
-    boolean operator = symbol.kind == OP || (symbol.kind >= PLUS && symbol.kind <= NE);
-    if (!operator) {
-      throw syntaxError(symbol);
-    }
+    SqlToken symbol = operatorName();
     expect(RPAREN);
     SqlToken token = new SqlToken(OP, symbol.image, symbol.value, false, first.start, symbol.end);
     token.index = first.index;
+    token.schema = symbol.schema;
     return token;
+  }
+
+  /// `schema.symbol`, or the symbol alone.
+  SqlToken operatorName() {
+    String schema = null;
+    while (at(IDENT)) {
+      schema = next().value;
+      expect(DOT);
+    }
+    SqlToken symbol = next();
+    if (symbol.kind != OP && (symbol.kind < PLUS || symbol.kind > NE)) {
+      throw syntaxError(symbol);
+    }
+    symbol.schema = schema;
+    return symbol;
+  }
+
+  @Override
+  protected Expr binary(Token operator, @Nullable Expr left, Expr right) {
+    return new Expr.Operator(
+        ((SqlToken) operator).schema, symbol(operator, false), left, right, operator.beginColumn);
   }
 
   @Override

@@ -271,7 +271,7 @@ final class RoutineParser {
   }
 
   /// Scripts also give it as a string, or with its types.
-  private SqlIdentifier supportFunction() throws ParseException {
+  SqlIdentifier supportFunction() throws ParseException {
     SqlIdentifier name =
         in.peek(1).image.startsWith("'")
             ? new SqlIdentifier(statements.string(), SqlParserPos.ZERO)
@@ -282,7 +282,7 @@ final class RoutineParser {
     return name;
   }
 
-  private void skipValue() {
+  void skipValue() {
     for (int depth = 0; !in.at(EOF) && (depth > 0 || !(in.at(COMMA) || in.at(RPAREN))); in.next()) {
       depth += in.at(LPAREN) ? 1 : in.at(RPAREN) ? -1 : 0;
     }
@@ -291,7 +291,7 @@ final class RoutineParser {
   /// From the name on.
   Statement alter(Word word) throws ParseException {
     Name routine = signatures.name(word);
-    if (in.accept("rename", "to")) {
+    if (word != Word.OPERATOR && in.accept("rename", "to")) {
       return new Statement.DefineRoutine(new RoutineChange.Rename(routine, statements.word()));
     }
     if (in.accept("owner", "to")) {
@@ -300,6 +300,9 @@ final class RoutineParser {
     }
     if (in.accept("set", "schema")) {
       return new Statement.DefineRoutine(new RoutineChange.SetSchema(routine, statements.name()));
+    }
+    if (word == Word.OPERATOR) {
+      throw in.unsupported("ALTER OPERATOR other than OWNER TO and SET SCHEMA", in.peek(1));
     }
     do {
       option(false);

@@ -47,6 +47,9 @@ final class SignatureParser {
   }
 
   Name name(Word word) throws ParseException {
+    if (word == Word.OPERATOR) {
+      return new OperatorParser(statements).name();
+    }
     SqlIdentifier name = statements.name();
     return new Name(word, name, in.at(LPAREN) ? parameters() : null);
   }

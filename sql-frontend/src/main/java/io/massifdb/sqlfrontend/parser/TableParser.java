@@ -120,6 +120,8 @@ final class TableParser {
     }
     if (in.accept(WITH)) {
       options = statements.ignored.storageParameters();
+    } else {
+      in.accept("without", "oids");
     }
     onCommit();
     if (in.accept("tablespace")) {

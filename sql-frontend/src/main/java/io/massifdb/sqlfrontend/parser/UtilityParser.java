@@ -157,7 +157,8 @@ final class UtilityParser {
   private Statement comment() throws ParseException {
     in.expect(ON);
     RoutineChange.Word routine = SignatureParser.word(in.peek(1));
-    if (routine != null) {
+    if (routine != null
+        && !(in.word(1, "operator") && (in.word(2, "class") || in.word(2, "family")))) {
       in.next();
       return new RoutineParser(statements).comment(routine);
     }

@@ -44,8 +44,19 @@ public sealed interface Expr extends Node {
 
   /// LIKE and its kin have their symbols here: `~~`.
   ///
+  /// @param schema null unless it is written as `OPERATOR(schema.symbol)`
   /// @param left null for a prefix operator
-  record Operator(String symbol, @Nullable Expr left, Expr right, int position) implements Expr {}
+  record Operator(
+      @Nullable String schema, String symbol, @Nullable Expr left, Expr right, int position)
+      implements Expr {
+    public Operator(String symbol, @Nullable Expr left, Expr right, int position) {
+      this(null, symbol, left, right, position);
+    }
+
+    public List<String> name() {
+      return schema == null ? List.of(symbol) : List.of(schema, symbol);
+    }
+  }
 
   /// A chain of AND, or one of OR.
   record Logical(boolean and, List<Expr> operands, int position) implements Expr {}

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// A statement that defines or changes functions, procedures or aggregates.
+/// A statement that defines or changes functions, procedures, aggregates or operators.
 public sealed interface RoutineChange {
   /// The command tag.
   String tag();
@@ -19,6 +19,7 @@ public sealed interface RoutineChange {
     FUNCTION,
     PROCEDURE,
     AGGREGATE,
+    OPERATOR,
     ROUTINE;
 
     public String lowerCase() {
@@ -82,6 +83,14 @@ public sealed interface RoutineChange {
     @Override
     public String tag() {
       return "CREATE AGGREGATE";
+    }
+  }
+
+  /// @param operator with the types of its operands
+  record CreateOperator(Name operator, SqlIdentifier function) implements RoutineChange {
+    @Override
+    public String tag() {
+      return "CREATE OPERATOR";
     }
   }
 

@@ -119,21 +119,27 @@ public final class ExpressionBinder {
   }
 
   private Value operator(Expr.Operator operator) {
-    Comparisons operators = new Comparisons(binding());
     Expr left = operator.left();
-    if (left == null) {
-      return Value.of(
-          operators.prefix(operator.symbol(), bind(operator.right()), operator.position()));
-    }
     if (left instanceof Expr.Row
         && operator.right() instanceof Expr.SubQuery query
         && query.kind() == Expr.SubQuery.Kind.SCALAR
         && Comparisons.isComparison(operator.symbol())) {
       return Value.of(new SubQueries(this).compareRow(operator, bind(left), query));
     }
+    List<Value> operands =
+        left == null
+            ? List.of(bind(operator.right()))
+            : List.of(bind(left), bind(operator.right()));
+    RexNode defined = OperatorCalls.bind(operator, operands, this);
+    if (defined != null) {
+      return Value.of(defined);
+    }
+    Comparisons builtIn = new Comparisons(binding());
     return Value.of(
-        operators.binary(
-            operator.symbol(), bind(left), bind(operator.right()), operator.position()));
+        left == null
+            ? builtIn.prefix(operator.symbol(), operands.getFirst(), operator.position())
+            : builtIn.binary(
+                operator.symbol(), operands.getFirst(), operands.getLast(), operator.position()));
   }
 
   private Value cast(Expr.Cast cast) {

@@ -68,6 +68,9 @@ final class Overloads {
         matches.add(match);
       }
     }
+    if (matches.isEmpty() && Each.any(routines, RoutineDescriptor::isOperator)) {
+      return null;
+    }
     List<Match> all = List.copyOf(matches);
     matches.removeIf(it -> Each.any(all, other -> hides(other, it, all)));
     List<Function> functions = new ArrayList<>(builtIn);
@@ -86,7 +89,7 @@ final class Overloads {
     for (Match match : matches) {
       Function candidate =
           new Function(
-              "_" + call.simpleName(),
+              (match.routine().isOperator() ? "" : "_") + call.simpleName(),
               match.types(),
               0,
               SqlType.VOID,
@@ -111,7 +114,9 @@ final class Overloads {
     try {
       return RoutineFunctions.choose(functions, actual);
     } catch (SqlException e) {
-      throw e.state().equals(SqlState.AMBIGUOUS_FUNCTION) ? ambiguous() : e;
+      throw e.state().equals(SqlState.AMBIGUOUS_FUNCTION) && !functions.getFirst().isOperator()
+          ? ambiguous()
+          : e;
     }
   }
 

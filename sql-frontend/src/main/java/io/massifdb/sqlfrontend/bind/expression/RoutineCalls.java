@@ -92,12 +92,31 @@ final class RoutineCalls {
               null,
               procedure ? "To call a function, use SELECT." : "To call a procedure, use CALL."));
     }
-    binding.routines().noteCall(call, routine);
-    binding.resolutions().noteRoutine(call, routine);
+    return chosen(call, match, arguments);
+  }
+
+  /// Null if none of the operators fits, or a built-in one fits better.
+  @Nullable RexNode bindOperator(
+      Expr.Operator written, List<RoutineDescriptor> operators, List<Value> operands) {
+    Overloads.Match match =
+        new Overloads(call, Each.map(operands, _ -> ""), Value.types(operands))
+            .choose(operators, new FunctionCalls(expressions).candidates(call), this::isBefore);
+    return match == null ? null : chosen(written, match, operands);
+  }
+
+  private RexNode chosen(Expr written, Overloads.Match match, List<Value> arguments) {
+    RoutineDescriptor routine = match.routine();
+    binding.resolutions().noteRoutine(written, routine);
+    if (routine.isOperator()) {
+      routine =
+          CatalogRoutines.current(
+              context.catalog().routine(routine.functionId()).orElseThrow(), context.catalog());
+    }
+    binding.routines().noteCall(written, routine);
     // Also in a view it is the reader who must be allowed to call it.
     binding.user().note(routine, "execute", 0);
     if (call.name().size() > 1) {
-      expressions.scope().access().uses(routine.schemaId());
+      expressions.scope().access().uses(match.routine().schemaId());
     }
     return bind(routine, inputs(match, arguments));
   }

@@ -82,6 +82,7 @@ public final class PgDepend extends ListedTable {
     int number = definition.number();
     switch (definition.kind()) {
       case QUERY -> {
+if (definition.isBody()) { addReferences(rows, RoutineRows.PG_PROC, owner, definition, database); return; }
         add(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), PgClass.OID, owner, 0, "i");
         addReferences(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), definition, database);
         for (long key : database.deparser().groupedKeys(definition)) {
@@ -105,7 +106,7 @@ public final class PgDepend extends ListedTable {
       case TRIGGER ->
           addReferences(rows, PgTrigger.OID, definition.trigger().oid(), definition, database);
       case PARAMETER_DEFAULT, ROUTINE ->
-          addReferences(rows, RoutineRows.PG_PROC, owner, definition, database);
+          addReferences(rows, catalogOf(definition.owner()), owner, definition, database);
       case POLICY_USING, POLICY_CHECK -> {
         add(rows, PgPolicy.OID, definition.policy().id(), PgClass.OID, owner, 0, "a");
         addReferences(rows, PgPolicy.OID, definition.policy().id(), definition, database);
@@ -139,7 +140,7 @@ public final class PgDepend extends ListedTable {
 
   private static long catalogOf(@Nullable Relation object) {
     return switch (object) {
-      case RoutineDescriptor _ -> RoutineRows.PG_PROC;
+      case RoutineDescriptor routine -> RoutineRows.catalogOf(routine);
       case TypeDescriptor _ -> TYPE_CATALOG;
       case null, default -> PgClass.OID;
     };
@@ -180,7 +181,7 @@ public final class PgDepend extends ListedTable {
     }
     new ExtensionCatalog(database).addMembers(rows);
     database.types().forEach(type -> addParts(rows, type));
-    Stream.of(database.types(), database.tables(), RoutineRows.all(database))
+    Stream.of(database.types(), database.tables(), RoutineRows.withOperators(database))
         .<Relation>flatMap(List::stream)
         .flatMap(owner -> Definition.of(owner).stream())
         .forEach(definition -> addReferences(rows, definition, database));

@@ -47,10 +47,10 @@ public final class PgDescription extends ListedTable {
         .schema("public")
         .ifPresent(it ->
             found.add(new Description(it.oid(), PgNamespace.OID, 0, "standard public schema")));
-    for (RoutineDescriptor routine : RoutineRows.all(database)) {
+    for (RoutineDescriptor routine : RoutineRows.withOperators(database)) {
       Optional.ofNullable(routine.comment())
-          .ifPresent(
-              text -> found.add(new Description(routine.id(), RoutineRows.PG_PROC, 0, text)));
+          .ifPresent(text ->
+              found.add(new Description(routine.id(), RoutineRows.catalogOf(routine), 0, text)));
     }
     for (TableDescriptor table : database.tables()) {
       for (Trigger trigger : table.triggers().list()) {

@@ -1,13 +1,20 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import io.massifdb.sqlfrontend.system.routine.RoutineRows;
+import java.util.List;
 
-/// `pg_catalog.pg_operator`: the operators of the function library.
+/// `pg_catalog.pg_operator`: the operators of the function library, and those of users.
 public final class PgOperator extends ListedTable {
+  public static final long OID = 2617;
+
   public PgOperator() {
     super("pg_operator");
   }
@@ -34,6 +41,20 @@ public final class PgOperator extends ListedTable {
           .set("oprcom", entry.commutator())
           .set("oprnegate", entry.negator())
           .set("oprcode", entry.function());
+    }
+    for (RoutineDescriptor operator :
+        Each.filter(RoutineRows.withOperators(database), RoutineDescriptor::isOperator)) {
+      List<SqlType> operands = operator.inputTypes();
+      rows.add()
+          .set("oid", operator.id())
+          .set("oprname", operator.name())
+          .set("oprnamespace", operator.schemaId())
+          .set("oprowner", database.roleOid(operator.owner()))
+          .set("oprkind", operands.size() == 1 ? "l" : "b")
+          .set("oprleft", operands.size() == 1 ? 0 : operands.getFirst().catalogOid())
+          .set("oprright", operands.getLast().catalogOid())
+          .set("oprresult", operator.result().catalogOid())
+          .set("oprcode", operator.functionId());
     }
   }
 }

@@ -17,6 +17,7 @@ import io.massifdb.sqlfrontend.system.AclItems;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgIndex;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgOperator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,15 @@ public final class RoutineRows {
 
   /// Those of the database, with their types as they are now.
   public static List<RoutineDescriptor> all(DatabaseView database) {
+    return Each.filter(withOperators(database), it -> !it.isOperator());
+  }
+
+  /// The oid of the system table that lists it.
+  public static long catalogOf(RoutineDescriptor routine) {
+    return routine.isOperator() ? PgOperator.OID : PG_PROC;
+  }
+
+  public static List<RoutineDescriptor> withOperators(DatabaseView database) {
     CatalogSnapshot catalog = database.catalog();
     return catalog.schemas(database.context().databaseId()).stream()
         .flatMap(schema -> catalog.routinesIn(schema.id()).stream())
@@ -45,7 +55,7 @@ public final class RoutineRows {
     return database
         .catalog()
         .routine(oid)
-        .filter(it -> it.databaseId() == database.context().databaseId())
+        .filter(it -> !it.isOperator() && it.databaseId() == database.context().databaseId())
         .map(it -> CatalogRoutines.current(it, database.catalog()));
   }
 

@@ -1,0 +1,47 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.scope.Value;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.List;
+import java.util.Set;
+import org.apache.calcite.rex.RexNode;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the user's operator that an expression means.
+final class OperatorCalls {
+  private OperatorCalls() {}
+
+  /// Null if it means none.
+  static @Nullable RexNode bind(
+      Expr.Operator operator, List<Value> operands, ExpressionBinder expressions) {
+    BindContext context = expressions.binding().context();
+    List<RoutineDescriptor> defined =
+        CatalogRoutines.visible(
+            operator.name(), context.catalog(), context.databaseId(), context.searchPath());
+    if (defined.isEmpty()
+        || isBuiltInComparison(operator.symbol(), Value.types(operands), defined)) {
+      return null;
+    }
+    Expr.Call call =
+        new Expr.Call(
+            operator.name(), List.of(), Set.of(), List.of(), null, null, operator.position());
+    return new RoutineCalls(expressions, call).bindOperator(operator, defined, operands);
+  }
+
+  /// The library has one polymorphic entry where PostgreSQL has an operator for each type, so that
+  /// entry would lose against any that fits one side.
+  private static boolean isBuiltInComparison(
+      String symbol, List<SqlType> types, List<RoutineDescriptor> defined) {
+    SqlType known = types.getFirst().equals(SqlType.UNKNOWN) ? types.getLast() : types.getFirst();
+    List<SqlType> assumed = Each.map(types, it -> it.equals(SqlType.UNKNOWN) ? known : it);
+    return Comparisons.isComparison(symbol)
+        && !Each.any(defined, it -> CatalogRoutines.areSame(it.inputTypes(), assumed))
+        && FunctionLibrary.resolve(symbol, types) != null;
+  }
+}
