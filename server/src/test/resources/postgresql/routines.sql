@@ -211,3 +211,19 @@ SELECT ordinal_position, parameter_mode, parameter_name, data_type, udt_name, pa
 ALTER FUNCTION reveal SET SCHEMA vault;
 DROP TABLE vault.secret;
 DROP SCHEMA vault;
+
+-- section: routines: defaults of polymorphic parameters, CALL in a body, views over a table's rows
+CREATE FUNCTION or_else(a anyelement, b anyelement = NULL) RETURNS anyelement LANGUAGE sql AS 'SELECT coalesce(a, b)';
+SELECT or_else(1), or_else(NULL::date, '2020-01-01');
+CREATE FUNCTION restored(a anyelement, b anyelement DEFAULT NULL::unknown) RETURNS anyelement LANGUAGE sql AS 'SELECT b';
+SELECT restored(1);
+CREATE TABLE noted (gone int, n int);
+CREATE PROCEDURE note(n int) LANGUAGE sql AS 'INSERT INTO noted VALUES (0, n)';
+CREATE PROCEDURE note_twice(k int) LANGUAGE sql AS 'CALL note(k); CALL note(n => $1 + k)';
+CALL note_twice(2);
+CREATE FUNCTION all_noted() RETURNS SETOF noted LANGUAGE sql AS 'SELECT * FROM noted';
+CREATE VIEW through AS SELECT n FROM all_noted();
+ALTER TABLE noted ADD COLUMN later int;
+SELECT * FROM through ORDER BY n;
+-- differs: the view knows the columns by place
+ALTER TABLE noted DROP COLUMN gone;

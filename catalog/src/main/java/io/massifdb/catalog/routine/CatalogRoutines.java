@@ -1,7 +1,5 @@
 package io.massifdb.catalog.routine;
 
-import io.massifdb.expression.extension.Extension;
-
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
@@ -10,6 +8,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.RowType;
@@ -84,18 +83,22 @@ public final class CatalogRoutines {
 
   public static boolean isVisible(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
-    return !isHiddenByBuiltIn(routine, catalog, searchPath) && visible(List.of(routine.name()), catalog, routine.databaseId(), searchPath).stream()
-        .filter(it -> areSame(it.inputTypes(), routine.inputTypes()))
-        .findFirst()
-        .filter(it -> it.id() == routine.id())
-        .isPresent();
+    return !isHiddenByBuiltIn(routine, catalog, searchPath)
+        && visible(List.of(routine.name()), catalog, routine.databaseId(), searchPath).stream()
+            .filter(it -> areSame(it.inputTypes(), routine.inputTypes()))
+            .findFirst()
+            .filter(it -> it.id() == routine.id())
+            .isPresent();
   }
 
-  private static boolean isHiddenByBuiltIn(RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
+  private static boolean isHiddenByBuiltIn(
+      RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
     List<String> path = CatalogNames.withImplicit(searchPath);
     String schema = catalog.schema(routine.schemaId()).orElseThrow().name();
     return path.indexOf("pg_catalog") < path.indexOf(schema)
-        && Each.any(FunctionLibrary.functions(routine.name()), it -> Extension.of(it) == null && areSame(it.arguments(), routine.inputTypes()));
+        && Each.any(
+            FunctionLibrary.functions(routine.name()),
+            it -> Extension.of(it) == null && areSame(it.arguments(), routine.inputTypes()));
   }
 
   /// Whether a call of this name may give another value each time, built-in or not.

@@ -5,6 +5,7 @@ import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Definitions;
@@ -22,6 +23,12 @@ final class RowConstants {
   ///
   /// @param context before the column was added
   static CatalogSnapshot widened(TableDescriptor table, CatalogSnapshot after, DdlContext context) {
+    for (Definition reader : readers(table, context)) {
+      // The names of the columns behind the function's would shift.
+      if (reader.text().contains(" WITH ORDINALITY") || reader.text().contains("ROWS FROM(")) {
+        throw readThroughFunction("add a column to", table, reader);
+      }
+    }
     SqlType wider = SqlType.row(CatalogTypes.rowType(table));
     CatalogSnapshot catalog = after;
     for (Definition user : users(table, context)) {
@@ -37,6 +44,9 @@ final class RowConstants {
 
   /// @throws SqlException 0A000 when a definition writes such a value
   static void requireNone(TableDescriptor table, DdlContext context) {
+    for (Definition reader : readers(table, context)) {
+      throw readThroughFunction("drop a column of", table, reader);
+    }
     List<Definition> users = users(table, context);
     if (!users.isEmpty()) {
       Relation owner = users.getFirst().owner();
@@ -45,6 +55,28 @@ final class RowConstants {
           "cannot drop a column of table %s because %s %s has a value of its row type"
               .formatted(table.name(), owner.kindName(), owner.name()));
     }
+  }
+
+  /// The queries that call a function which returns the table's rows. They name its columns by
+  /// place.
+  private static List<Definition> readers(TableDescriptor table, DdlContext context) {
+    return context.catalog().dependents(table.id()).stream()
+        .filter(it ->
+            it.owner() instanceof RoutineDescriptor routine
+                && routine.result().catalogOid() == table.id())
+        .flatMap(it -> context.catalog().dependents(it.owner().id()).stream())
+        .filter(it -> it.kind() == Definition.Kind.QUERY)
+        .toList();
+  }
+
+  private static SqlException readThroughFunction(
+      String change, TableDescriptor table, Definition reader) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "cannot %s table %s because %s %s reads its rows through a function"
+            .formatted(change, table.name(), reader.owner().kindName(), reader.owner().name()),
+        null,
+        "Drop it first, and create it again afterwards.");
   }
 
   private static List<Definition> users(TableDescriptor table, DdlContext context) {

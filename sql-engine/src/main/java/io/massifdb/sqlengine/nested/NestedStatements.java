@@ -219,7 +219,9 @@ public final class NestedStatements {
       invocation.beforeStatement();
     }
     boolean holdsQuery =
-        statement instanceof Statement.CreateTableAs || statement instanceof Statement.Explain;
+        statement instanceof Statement.CreateTableAs
+            || statement instanceof Statement.Explain
+            || statement instanceof Statement.Call;
     Arguments arguments =
         holdsQuery || parsed.parameterCount() > 0
             ? new Arguments(

@@ -281,9 +281,11 @@ public final class Deparser {
               tree,
               Clause.DEFAULT,
               null,
-              type.kind().isPolymorphic()
-                  ? null
-                  : ColumnDescriptor.of(1, parameter.name(), type, true));
+              !type.kind().isPolymorphic()
+                  ? ColumnDescriptor.of(1, parameter.name(), type, true)
+                  : Literals.isUntyped(tree)
+                      ? ColumnDescriptor.of(1, parameter.name(), SqlType.UNKNOWN, true)
+                      : null);
       return tree;
     }
     TableDescriptor table = (TableDescriptor) definition.owner();

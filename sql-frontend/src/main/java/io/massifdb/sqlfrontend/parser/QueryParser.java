@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -29,6 +31,10 @@ public class QueryParser extends MassifGrammar {
   private final int to;
   private final Nesting nesting;
 
+  /// A stored definition names users' routines by id. All else in it is built in, whatever the
+  /// search path of who reads it: else the reader could change the meaning of a policy or a check.
+  private final boolean stored;
+
   private @Nullable Into into;
   private int parameterCount;
   private @Nullable Changes changes;
@@ -43,6 +49,7 @@ public class QueryParser extends MassifGrammar {
     this.sql = sql;
     this.tokens = tokens;
     this.to = to;
+    this.stored = StoredText.isResolved(sql);
     this.nesting = new Nesting(to - from);
   }
 
@@ -362,6 +369,11 @@ public class QueryParser extends MassifGrammar {
     return token;
   }
 
+  @Override
+  protected boolean isBuiltIn(SqlIdentifier function) {
+    return stored && !StoredText.isReference(function.names.getLast());
+  }
+
   /// `schema.symbol`, or the symbol alone.
   SqlToken operatorName() {
     String schema = null;
@@ -380,7 +392,11 @@ public class QueryParser extends MassifGrammar {
   @Override
   protected Expr binary(Token operator, @Nullable Expr left, Expr right) {
     return new Expr.Operator(
-        ((SqlToken) operator).schema, symbol(operator, false), left, right, operator.beginColumn);
+        stored ? SystemSchemas.PG_CATALOG : ((SqlToken) operator).schema,
+        symbol(operator, false),
+        left,
+        right,
+        operator.beginColumn);
   }
 
   @Override
@@ -392,7 +408,8 @@ public class QueryParser extends MassifGrammar {
         operator.kind == SIMILAR
             ? Expr.Call.of("similar_to_escape", arguments, position)
             : escape == null ? pattern : Expr.Call.of("like_escape", arguments, position);
-    return new Expr.Operator(symbol(operator, negated), left, right, position);
+    return new Expr.Operator(
+        stored ? SystemSchemas.PG_CATALOG : null, symbol(operator, negated), left, right, position);
   }
 
   @Override

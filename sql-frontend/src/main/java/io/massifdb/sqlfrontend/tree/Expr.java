@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.tree;
 
 import io.massifdb.expression.type.SqlType;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +50,6 @@ public sealed interface Expr extends Node {
   record Operator(
       @Nullable String schema, String symbol, @Nullable Expr left, Expr right, int position)
       implements Expr {
-    public Operator(String symbol, @Nullable Expr left, Expr right, int position) {
-      this(null, symbol, left, right, position);
-    }
 
     public List<String> name() {
       return schema == null ? List.of(symbol) : List.of(schema, symbol);
@@ -160,12 +158,22 @@ public sealed interface Expr extends Node {
       PROCEDURE,
       /// It means a procedure, which is not called: see [Statement.Call#argumentsQuery].
       ARGUMENTS,
+      /// It never means a user's routine.
+      BUILT_IN,
       /// It has a syntax of its own: `CURRENT_DATE`, `EXTRACT(… FROM …)`, `AT TIME ZONE`.
       SQL_SYNTAX
     }
 
+    /// Of a built-in function.
     public static Call of(String name, List<Expr> arguments, int position, Flag... flags) {
-      return new Call(List.of(name), arguments, Set.of(flags), List.of(), null, null, position);
+      return new Call(
+          List.of(name),
+          arguments,
+          EnumSet.of(Flag.BUILT_IN, flags),
+          List.of(),
+          null,
+          null,
+          position);
     }
 
     public String simpleName() {

@@ -58,7 +58,7 @@ final class RoutineCalls {
   /// @param builtIn binds the call as one of the library's, with these positional arguments
   @Nullable RexNode bind(java.util.function.Function<List<Value>, RexNode> builtIn) {
     List<RoutineDescriptor> routines =
-        call.has(Expr.Call.Flag.SQL_SYNTAX)
+        call.has(Expr.Call.Flag.BUILT_IN)
             ? List.of()
             : CatalogRoutines.visible(
                 call.name(), context.catalog(), context.databaseId(), context.searchPath());

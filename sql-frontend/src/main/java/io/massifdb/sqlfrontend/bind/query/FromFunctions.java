@@ -108,9 +108,10 @@ final class FromFunctions {
 
   private boolean isRoutine(Expr.Call call) {
     BindContext context = binding.context();
-    return !CatalogRoutines.visible(
-            call.name(), context.catalog(), context.databaseId(), context.searchPath())
-        .isEmpty();
+    return !call.has(Expr.Call.Flag.BUILT_IN)
+        && !CatalogRoutines.visible(
+                call.name(), context.catalog(), context.databaseId(), context.searchPath())
+            .isEmpty();
   }
 
   /// `unnest(a, b)` is `ROWS FROM (unnest(a), unnest(b))`.

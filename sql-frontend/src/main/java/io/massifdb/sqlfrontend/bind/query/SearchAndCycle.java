@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
@@ -109,7 +110,12 @@ final class SearchAndCycle {
     if (search != null) {
       Expr before = name(search.column());
       Expr level =
-          new Expr.Operator("+", new Expr.Field(before, "f1", 0), Expr.Literal.integer(1, 0), 0);
+          new Expr.Operator(
+              SystemSchemas.PG_CATALOG,
+              "+",
+              new Expr.Field(before, "f1", 0),
+              Expr.Literal.integer(1, 0),
+              0);
       values.add(search.depthFirst() ? path(before, search.keys()) : row(level, search.keys()));
     }
     With.Cycle cycle = cte.cycle();
@@ -118,7 +124,8 @@ final class SearchAndCycle {
       values.add(
           mark(new Expr.QuantifiedArray("=", false, row(null, cycle.keys()), before, 0), cycle));
       values.add(path(before, cycle.keys()));
-      goesOn = new Expr.Operator("<>", name(cycle.mark()), cycle.yes(), 0);
+      goesOn =
+          new Expr.Operator(SystemSchemas.PG_CATALOG, "<>", name(cycle.mark()), cycle.yes(), 0);
     }
     return over(step, names, values, goesOn);
   }

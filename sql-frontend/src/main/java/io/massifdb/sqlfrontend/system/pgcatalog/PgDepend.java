@@ -82,7 +82,10 @@ public final class PgDepend extends ListedTable {
     int number = definition.number();
     switch (definition.kind()) {
       case QUERY -> {
-if (definition.isBody()) { addReferences(rows, RoutineRows.PG_PROC, owner, definition, database); return; }
+        if (definition.isBody()) {
+          addReferences(rows, RoutineRows.PG_PROC, owner, definition, database);
+          return;
+        }
         add(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), PgClass.OID, owner, 0, "i");
         addReferences(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), definition, database);
         for (long key : database.deparser().groupedKeys(definition)) {
