@@ -124,3 +124,12 @@ INSERT INTO pointing VALUES (1);
 UPDATE top SET a = 2;
 UPDATE middle SET a = 2;
 SELECT * FROM pointing;
+DROP TABLE low1;
+-- A foreign key of the parent takes the place of an equal one of a partition.
+CREATE TABLE many (a int) PARTITION BY LIST (a);
+CREATE TABLE many1 PARTITION OF many (FOREIGN KEY (a) REFERENCES top) DEFAULT;
+ALTER TABLE many ADD CONSTRAINT whole FOREIGN KEY (a) REFERENCES top;
+INSERT INTO many1 VALUES (2);
+SELECT conname FROM pg_constraint WHERE conrelid IN ('many'::regclass, 'many1'::regclass) AND conparentid = 0;
+ALTER TABLE many DROP CONSTRAINT whole;
+INSERT INTO many1 VALUES (3);

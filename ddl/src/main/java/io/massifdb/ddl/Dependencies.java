@@ -81,7 +81,7 @@ public final class Dependencies {
     Set<Long> all = new TreeSet<>(leaving);
     gone.forEach(it -> all.add(it.id()));
     for (TableDescriptor table : referencedThrough(gone, catalog)) {
-      requireNoReferences(table, all, catalog);
+      requireNoReferences(relation, table, all, catalog);
     }
     List<String> lines = new ArrayList<>();
     for (Relation each : gone) {
@@ -144,15 +144,18 @@ public final class Dependencies {
     }
   }
 
+  /**
+   * @param table the dropped one, or a relative in its tree of partitions
+   */
   private static void requireNoReferences(
-      TableDescriptor table, Set<Long> leaving, CatalogSnapshot catalog) {
+      Relation dropped, TableDescriptor table, Set<Long> leaving, CatalogSnapshot catalog) {
     for (TableDescriptor child : catalog.referencing(table.id())) {
       for (ForeignKey key : child.foreignKeys()) {
         boolean others = child.id() != table.id() && !leaving.contains(child.id());
         if (key.referencedTableId() == table.id() && others) {
           throw new SqlException(
               SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-              "cannot drop table " + table.name() + " because other objects depend on it",
+              "cannot drop table " + dropped.name() + " because other objects depend on it",
               "constraint %s on table %s depends on table %s"
                   .formatted(key.name(), child.name(), table.name()),
               "Use DROP ... CASCADE to drop the dependent objects too.");

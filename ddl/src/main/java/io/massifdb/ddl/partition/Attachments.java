@@ -142,11 +142,22 @@ final class Attachments {
     List<ForeignKey> own = new ArrayList<>(table.foreignKeys());
     SchemaChange change = SchemaChange.of(context.catalog());
     for (ForeignKey key : inheritedKeys(table, context.catalog())) {
-      if (!own.removeIf(it -> it.equals(copy(key, it.oid(), it.name())))) {
+      if (!own.removeIf(it -> isAlike(it, key))) {
         change = change.then(TableParts.checked(context.catalog(), table, key));
       }
     }
     return change.then(TableAlterations.store(table.withForeignKeys(own), context));
+  }
+
+  /// Without its own foreign keys that an ancestor has as well.
+  static TableDescriptor withoutRepeatedKeys(TableDescriptor table, CatalogSnapshot catalog) {
+    List<ForeignKey> inherited = inheritedKeys(table, catalog);
+    return table.withForeignKeys(
+        Each.filter(table.foreignKeys(), own -> !Each.any(inherited, it -> isAlike(own, it))));
+  }
+
+  private static boolean isAlike(ForeignKey one, ForeignKey other) {
+    return one.equals(copy(other, one.oid(), one.name()));
   }
 
   private static List<ForeignKey> inheritedKeys(TableDescriptor table, CatalogSnapshot catalog) {

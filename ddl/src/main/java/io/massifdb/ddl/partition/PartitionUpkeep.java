@@ -94,7 +94,8 @@ public final class PartitionUpkeep {
     }
     if (old.checks().equals(table.checks())
         && old.columns().equals(table.columns())
-        && old.triggers().equals(table.triggers())) {
+        && old.triggers().equals(table.triggers())
+        && old.foreignKeys().containsAll(table.foreignKeys())) {
       return change;
     }
     for (TableDescriptor below :
@@ -106,6 +107,9 @@ public final class PartitionUpkeep {
       }
       TableDescriptor followed =
           PartitionTriggers.following(constrained, old.triggers(), table, only, context);
+      if (!old.foreignKeys().containsAll(table.foreignKeys())) {
+        followed = Attachments.withoutRepeatedKeys(followed, change.catalog());
+      }
       if (!followed.equals(below)) {
         change = change.then(TableAlterations.store(followed, context.with(change.catalog())));
       }
