@@ -18,6 +18,8 @@ CREATE EXTENSION citext WITH SCHEMA public;
 SELECT extname, extnamespace::regnamespace, extversion, extrelocatable, obj_description(oid, 'pg_extension') FROM pg_extension WHERE extname IN ('hstore', 'ltree', 'pg_trgm', 'citext') ORDER BY 1;
 SELECT name, default_version, installed_version FROM pg_available_extensions WHERE name IN ('hstore', 'unaccent') ORDER BY 1;
 SELECT typname, typnamespace::regnamespace FROM pg_type WHERE typname IN ('hstore', '_hstore', 'ltree', 'citext') ORDER BY 1;
+SELECT name, version, installed, trusted, relocatable FROM pg_available_extension_versions WHERE name = 'hstore' AND installed;
+SELECT typname, i.proname, s.proname, s.pronamespace::regnamespace FROM pg_type JOIN pg_proc i ON i.oid = typinput JOIN pg_proc s ON s.oid = typsend WHERE typname IN ('hstore', 'ltree', 'lquery', 'ltxtquery', 'citext') ORDER BY 1;
 SELECT public.nlevel('a.b');
 SELECT ext.nlevel('a.b'::ext.ltree), 'a.b'::ext.ltree OPERATOR(ext.<@) 'a', public.similarity('a', 'a'), 'a' OPERATOR(public.%) 'a', to_regtype('public.hstore');
 CREATE TABLE things (id int PRIMARY KEY, path ext.ltree, tags public.hstore DEFAULT 'a=>1', more hstore[], name text CHECK (similarity(name, 'bad') < 1), mail public.citext);

@@ -78,6 +78,9 @@ public final class ExtensionCatalog {
               new ExtensionCatalog(database).fillInstalled(rows);
             }),
         table(
+            "pg_available_extension_versions",
+            (rows, database) -> new ExtensionCatalog(database).fillVersions(rows)),
+        table(
             "pg_available_extensions",
             (rows, database) -> new ExtensionCatalog(database).fillAvailable(rows)));
   }
@@ -115,7 +118,14 @@ public final class ExtensionCatalog {
 
   public static @Nullable Extension owner(FunctionCatalog.Entry entry) {
     Function function = entry.function();
-    return function == null ? null : Extension.of(function);
+    if (function != null) {
+      return Extension.of(function);
+    }
+    // One that reads or writes values belongs where their type does.
+    Extension ofResult = ownerOfType(entry.result());
+    return ofResult != null || entry.arguments().isEmpty()
+        ? ofResult
+        : ownerOfType(entry.arguments().getFirst());
   }
 
   public static @Nullable Extension owner(FunctionCatalog.OperatorEntry entry) {
@@ -153,6 +163,19 @@ public final class ExtensionCatalog {
           .set("extnamespace", namespace(extension))
           .set("extrelocatable", true)
           .set("extversion", extension.version());
+    }
+  }
+
+  private void fillVersions(RowSet rows) {
+    for (Extension extension : Extension.values()) {
+      rows.add()
+          .set("name", extension.sqlName())
+          .set("version", extension.version())
+          .set("installed", extension.isPermanent() || installed.containsKey(extension))
+          .set("superuser", true)
+          .set("trusted", true)
+          .set("relocatable", !extension.isPermanent())
+          .set("comment", extension.comment());
     }
   }
 
