@@ -1,5 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
+import io.massifdb.expression.extension.Extension;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -66,16 +67,22 @@ public record Trigger(
     }
   }
 
-  /// The trigger functions that need no definition, with PostgreSQL's oids.
+  /// The trigger functions that need no definition, with PostgreSQL's oids where these are fixed.
   public enum BuiltIn {
     SUPPRESS_REDUNDANT_UPDATES_TRIGGER(1291),
     TSVECTOR_UPDATE_TRIGGER(3752),
-    TSVECTOR_UPDATE_TRIGGER_COLUMN(3753);
+    TSVECTOR_UPDATE_TRIGGER_COLUMN(3753),
+    MODDATETIME(9160);
 
     private final long oid;
 
     BuiltIn(long oid) {
       this.oid = oid;
+    }
+
+    /// Null for PostgreSQL's own.
+    public @Nullable Extension extension() {
+      return this == MODDATETIME ? Extension.MODDATETIME : null;
     }
 
     public String sqlName() {
@@ -89,6 +96,10 @@ public record Trigger(
   public record Action(long functionId, @Nullable BuiltIn builtIn, List<String> arguments) {
     public Action {
       arguments = List.copyOf(arguments);
+    }
+
+    public boolean isOf(Extension extension) {
+      return builtIn != null && builtIn.extension() == extension;
     }
 
     public long functionOid() {

@@ -29,6 +29,8 @@ public final class ExtensionUses {
 
   public static boolean uses(Definition definition, Extension extension) {
     return definition.text().contains(mark(extension))
+        || (definition.kind() == Definition.Kind.TRIGGER
+            && definition.trigger().action().isOf(extension))
         || Extension.alwaysKnownFunctions().stream()
             .anyMatch(it -> Extension.ofFunction(it) == extension && calls(definition.text(), it));
   }

@@ -1,5 +1,6 @@
 package io.massifdb.ddl.trigger;
 
+import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -8,6 +9,7 @@ import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -17,11 +19,9 @@ final class TriggerFunctions {
   private TriggerFunctions() {}
 
   static Trigger.Action action(SqlIdentifier name, List<String> arguments, DdlContext context) {
-    if (name.isSimple() || name.names.getFirst().equals("pg_catalog")) {
-      for (Trigger.BuiltIn function : Trigger.BuiltIn.values()) {
-        if (function.sqlName().equals(DdlContext.last(name))) {
-          return new Trigger.Action(0, function, arguments);
-        }
+    for (Trigger.BuiltIn function : Trigger.BuiltIn.values()) {
+      if (means(name, function, context)) {
+        return new Trigger.Action(0, function, arguments);
       }
     }
     String written = String.join(".", name.names);
@@ -46,5 +46,16 @@ final class TriggerFunctions {
           SqlState.INVALID_OBJECT_DEFINITION, "function " + written + " must return type trigger");
     }
     return new Trigger.Action(function.id(), null, arguments);
+  }
+
+  private static boolean means(SqlIdentifier name, Trigger.BuiltIn function, DdlContext context) {
+    if (!function.sqlName().equals(DdlContext.last(name))) {
+      return false;
+    }
+    String schema = name.isSimple() ? null : DdlContext.last(name.skipLast(1));
+    Extension owner = function.extension();
+    return owner == null
+        ? schema == null || schema.equals("pg_catalog")
+        : new CatalogExtensions(context.catalog(), context.databaseId()).provides(owner, schema);
   }
 }

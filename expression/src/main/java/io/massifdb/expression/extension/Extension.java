@@ -17,6 +17,7 @@ public enum Extension {
   CITEXT("1.6", "data type for case-insensitive character strings"),
   HSTORE("1.8", "data type for storing sets of (key, value) pairs"),
   LTREE("1.2", "data type for hierarchical tree-like structures"),
+  MODDATETIME("1.0", "functions for tracking last modification time"),
   PG_STAT_STATEMENTS(
       "1.10", "track planning and execution statistics of all SQL statements executed"),
   PG_TRGM("1.6", "text similarity measurement and index searching based on trigrams"),

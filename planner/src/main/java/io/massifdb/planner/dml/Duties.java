@@ -76,8 +76,8 @@ final class Duties {
   /// A built-in trigger computes a `tsvector` again only when a column of its text is set.
   private static boolean leavesVectorAlone(
       Trigger.Action action, TableDescriptor table, List<Integer> assigned) {
-    return action.builtIn() != null
-        && action.builtIn() != Trigger.BuiltIn.SUPPRESS_REDUNDANT_UPDATES_TRIGGER
+    return (action.builtIn() == Trigger.BuiltIn.TSVECTOR_UPDATE_TRIGGER
+            || action.builtIn() == Trigger.BuiltIn.TSVECTOR_UPDATE_TRIGGER_COLUMN)
         && action.arguments().stream()
             .skip(2)
             .map(table::column)

@@ -184,16 +184,19 @@ class RestoreTest {
   @Test
   void triggersKeepTheirModesAndFunctionsInACopyOfTheDatabase() throws SQLException {
     String listed =
-        "SELECT concat_ws(' ', pg_get_triggerdef(oid), tgenabled, obj_description(oid)) FROM pg_trigger ORDER BY tgname";
+        "SELECT concat_ws(' ', pg_get_triggerdef(oid), tgenabled, obj_description(oid)) FROM"
+            + " pg_trigger ORDER BY tgname";
     run(
         session,
         "CREATE TABLE t (id int PRIMARY KEY); CREATE TABLE log (line text)",
         "CREATE VIEW v AS SELECT DISTINCT id FROM t",
         "CREATE FUNCTION big(int) RETURNS boolean RETURN $1 > 1",
-        "CREATE FUNCTION noted() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO log VALUES (TG_NAME); RETURN NEW; END'",
+        "CREATE FUNCTION noted() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN INSERT INTO log VALUES"
+            + " (TG_NAME); RETURN NEW; END'",
         "CREATE TRIGGER off BEFORE INSERT ON t EXECUTE FUNCTION noted()",
         "CREATE TRIGGER instead INSTEAD OF INSERT ON v FOR EACH ROW EXECUTE FUNCTION noted()",
-        "CREATE CONSTRAINT TRIGGER late AFTER INSERT ON t FROM log INITIALLY DEFERRED FOR EACH ROW WHEN (big(NEW.id)) EXECUTE FUNCTION noted()",
+        "CREATE CONSTRAINT TRIGGER late AFTER INSERT ON t FROM log INITIALLY DEFERRED FOR EACH ROW"
+            + " WHEN (big(NEW.id)) EXECUTE FUNCTION noted()",
         "ALTER TABLE t DISABLE TRIGGER off",
         "COMMENT ON TRIGGER off ON t IS 'not now'");
     backUp("");
@@ -205,7 +208,8 @@ class RestoreTest {
       assertThat(rows(copy, "SELECT line FROM log ORDER BY 1")).containsExactly("instead", "late");
     }
   }
-@Test
+
+  @Test
   void policiesHoldAfterARestore() throws SQLException {
     run(
         session,

@@ -21,6 +21,7 @@ final class BuiltInTriggers {
       case SUPPRESS_REDUNDANT_UPDATES_TRIGGER -> suppressRedundantUpdate(call);
       case TSVECTOR_UPDATE_TRIGGER -> new TsVectorUpdate(call, executor).run(false);
       case TSVECTOR_UPDATE_TRIGGER_COLUMN -> new TsVectorUpdate(call, executor).run(true);
+      case MODDATETIME -> ModificationTime.stamp(call, executor);
     };
   }
 

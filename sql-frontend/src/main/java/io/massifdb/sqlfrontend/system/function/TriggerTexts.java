@@ -7,8 +7,10 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -117,7 +119,11 @@ public record TriggerTexts(DatabaseView database, TableDescriptor table, Trigger
   private String function() {
     Trigger.BuiltIn builtIn = trigger.action().builtIn();
     if (builtIn != null) {
-      return builtIn.sqlName();
+      Extension owner = builtIn.extension();
+      return owner == null
+          ? builtIn.sqlName()
+          : ExtensionCatalog.names(database).qualifier(owner, database.searchPath())
+              + builtIn.sqlName();
     }
     RoutineDescriptor routine =
         database.catalog().routine(trigger.action().functionId()).orElseThrow();
