@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.execution;
 
+import java.util.function.Supplier;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.DataAccess;
@@ -113,22 +114,23 @@ public final class InternalExecutor {
 
   /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
   public ResultCursor openGuarding(String sql, KeyMatch match) {
-    return open(sql, match, new ReferenceEvents(triggers()));
+    return open(sql, match, () -> new ReferenceEvents(triggers()));
   }
 
   /** The same for the action of a foreign key, whose triggers fire with those of its cause. */
   public ResultCursor openAction(String sql, KeyMatch match, StatementTriggers ofCause) {
-    return open(sql, match, new ReferenceEvents(triggers(), ofCause));
+    return open(sql, match, () -> new ReferenceEvents(triggers(), ofCause));
   }
 
-  private ResultCursor open(String sql, KeyMatch match, ReferenceEvents events) {
+  /** The events are made once the statement has begun, or its own write would count as another's. */
+private ResultCursor open(String sql, KeyMatch match, Supplier<ReferenceEvents> events) {
     StoredRows stored = match.stored();
     PlannedStatement plan =
         stored == null
             ? plans.withoutPolicies(sql, match.parameterTypes())
             : plans.over(stored, sql);
     ExecutionContext context =
-        executor.beginGuarding(plan, match.parameters()).withReferences(events);
+        executor.beginGuarding(plan, match.parameters()).withReferences(events.get());
     return stored == null
         ? Executor.execute(plan.plan(), context)
         : Executor.execute(plan.plan(), context, stored.name(), match.keys());
