@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.execution;
 
-import java.util.function.Supplier;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.DataAccess;
@@ -21,6 +20,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +122,10 @@ public final class InternalExecutor {
     return open(sql, match, () -> new ReferenceEvents(triggers(), ofCause));
   }
 
-  /** The events are made once the statement has begun, or its own write would count as another's. */
-private ResultCursor open(String sql, KeyMatch match, Supplier<ReferenceEvents> events) {
+  /**
+   * The events are made once the statement has begun, or its own write would count as another's.
+   */
+  private ResultCursor open(String sql, KeyMatch match, Supplier<ReferenceEvents> events) {
     StoredRows stored = match.stored();
     PlannedStatement plan =
         stored == null
