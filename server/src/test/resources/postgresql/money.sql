@@ -12,3 +12,4 @@ INSERT INTO prices (p) VALUES (1000);
 SELECT * FROM prices WHERE p > '-100' ORDER BY p;
 SELECT sum(p), min(p), max(q), count(DISTINCT q) FROM prices;
 DROP TABLE prices;
+SELECT cash_words(amount::money) FROM unnest('{0,1.01,-20.5,100,105,120,123,1000,2000300.99,-92233720368547758.08}'::numeric[]) amount;

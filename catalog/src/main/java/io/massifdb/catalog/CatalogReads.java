@@ -39,7 +39,7 @@ public final class CatalogReads {
         case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME, ROUTINE_NAME -> names.add(key);
         case RELATION_NAME, INDEX_NAME -> addNameInSchema(key.scope(), key.name());
         case TYPE, REFERENCING, FOREIGN_KEY, OWNED_SEQUENCE, UNRESOLVED -> {}
-        case DEPENDENT -> objects.add(key.scope());
+        case DEPENDENT, ROW_TYPE_USER -> objects.add(key.scope());
       }
     }
   }

@@ -265,6 +265,12 @@ public final class CatalogSnapshot {
     return indexed(Kind.REFERENCING, tableId, TableDescriptor.class);
   }
 
+  /// The tables with a column that has the row type of this one, or is made of it.
+  public List<TableDescriptor> usersOfRowType(long tableId) {
+    noteEverything();
+    return indexed(Kind.ROW_TYPE_USER, tableId, TableDescriptor.class);
+  }
+
   /// The definitions of other objects that refer to a relation or a type.
   public List<Definition> dependents(long id) {
     noteEverything();

@@ -56,8 +56,19 @@ public final class CatalogTypes {
     if (found.isPresent() && found.get() instanceof TableDescriptor table) {
       return SqlType.row(rowType(table));
     }
+    Relation ofElements =
+        ArrayTypeNames.element(name.parts(), catalog, databaseId, searchPath).orElse(null);
+    if (ofElements != null) {
+      return arrayOf(definedBy(ofElements));
+    }
     throw new SqlException(
         SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
+  }
+
+  private static SqlType definedBy(Relation relation) {
+    return relation instanceof TypeDescriptor type
+        ? type.type()
+        : SqlType.row(rowType((TableDescriptor) relation));
   }
 
   /// The built-in type of a name that a user's type may have, too.

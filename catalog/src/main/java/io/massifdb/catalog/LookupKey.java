@@ -44,6 +44,8 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     OWNED_SEQUENCE,
     /// The others whose definitions refer to a relation or a type.
     DEPENDENT,
+    /// The tables with a column of a table's row type.
+    ROW_TYPE_USER,
     /// Of a database: who has a definition that is still as it was written.
     UNRESOLVED
   }
@@ -85,6 +87,7 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
             keys.add(new LookupKey(Kind.INDEX_NAME, table.schemaId(), index.name()));
           }
         }
+        table.rowTypeTables().forEach(id -> keys.add(new LookupKey(Kind.ROW_TYPE_USER, id)));
         for (ForeignKey key : table.foreignKeys()) {
           keys.add(new LookupKey(Kind.REFERENCING, key.referencedTableId()));
           keys.add(new LookupKey(Kind.FOREIGN_KEY, key.oid()));

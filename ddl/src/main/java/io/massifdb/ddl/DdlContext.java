@@ -307,7 +307,12 @@ public record DdlContext(
 
   /** The type that a name of the parser's means. */
   public SqlType resolve(SqlType type) {
-    return CatalogTypes.resolve(type, catalog, databaseId, searchPath).withoutTableNames();
+    return resolveForColumn(type).withoutTableNames();
+  }
+
+  /** As {@link #resolve}, but a table's row type keeps its name. */
+  public SqlType resolveForColumn(SqlType type) {
+    return CatalogTypes.resolve(type, catalog, databaseId, searchPath);
   }
 
   /** A table (not a view) that must exist. */

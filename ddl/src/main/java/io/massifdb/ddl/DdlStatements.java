@@ -205,7 +205,7 @@ public final class DdlStatements {
         throw new SqlException(
             SqlState.DUPLICATE_COLUMN, "column \"" + names.get(i) + "\" specified more than once");
       }
-      columns.add(ColumnDescriptor.of(i + 1, names.get(i), types.get(i), true));
+      columns.add(ColumnDescriptor.of(i + 1, names.get(i), types.get(i).withoutTableNames(), true));
     }
     TableDescriptor view =
         TableDescriptor.view(
@@ -255,7 +255,7 @@ public final class DdlStatements {
             "cannot change name of view column \"%s\" to \"%s\""
                 .formatted(column.name(), names.get(i)));
       }
-      if (!column.type().equals(types.get(i))) {
+      if (!column.type().equals(types.get(i).withoutTableNames())) {
         throw new SqlException(
             SqlState.INVALID_TABLE_DEFINITION,
             "cannot change data type of view column \"%s\" from %s to %s"

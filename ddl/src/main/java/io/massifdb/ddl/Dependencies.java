@@ -12,6 +12,7 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.partition.PartitionUpkeep;
+import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.ddl.type.TypeDrops;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -54,6 +55,9 @@ public final class Dependencies {
     if (!cascade) {
       requireNoDependents(gone, leaving, catalog);
     }
+    for (TableDescriptor table : tables) {
+      catalog = TableRowTypes.withoutColumnsOf(table, leaving, context.with(catalog));
+    }
     if (relation instanceof TableDescriptor table) {
       for (TableDescriptor each : referencedThrough(gone, catalog)) {
         catalog = withoutReferencesTo(each, 0, catalog);
@@ -91,6 +95,9 @@ public final class Dependencies {
               .filter(it -> !goesAlong(it, each))
               .toList();
       lines.addAll(Dependents.lines(dependents, describe(each)));
+      if (each instanceof TableDescriptor table) {
+        lines.addAll(TableRowTypes.dependents(table, all, catalog));
+      }
     }
     if (!lines.isEmpty()) {
       throw Dependents.refusal(describe(relation), lines);

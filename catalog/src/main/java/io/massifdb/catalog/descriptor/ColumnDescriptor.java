@@ -46,7 +46,7 @@ public record ColumnDescriptor(
 
   public ColumnDescriptor {
     requireNonNull(name);
-    type = type.withoutTableNames();
+    requireNonNull(type);
     requireNonNull(state);
     requireNonNull(filling);
     if (id <= 0) {

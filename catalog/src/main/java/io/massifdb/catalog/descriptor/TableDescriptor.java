@@ -6,7 +6,10 @@ import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -169,6 +172,24 @@ public record TableDescriptor(
       }
     }
     return columns;
+  }
+
+  /// The ids of the tables whose row types its columns have.
+  public Set<Long> rowTypeTables() {
+    Set<Long> ids = new TreeSet<>();
+    visibleColumns().forEach(column -> ids.addAll(column.type().rowTypeTables()));
+    return ids;
+  }
+
+  /// The columns that have the row type of one of these tables keep its fields, as `record`.
+  public TableDescriptor withoutRowTypesOf(Predicate<Long> tables) {
+    return withColumns(
+        Each.map(
+            columns(),
+            column ->
+                Each.any(column.type().rowTypeTables(), tables)
+                    ? column.withType(column.type().withoutTableNames())
+                    : column));
   }
 
   /// The columns that `*` stands for.

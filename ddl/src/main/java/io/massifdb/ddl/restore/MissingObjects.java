@@ -56,7 +56,8 @@ final class MissingObjects {
       chosen.put(
           relation.id(),
           switch (relation) {
-            case TableDescriptor table -> settleDefinitions(settleForeignKeys(settleParent(table)));
+            case TableDescriptor table ->
+                settleDefinitions(settleForeignKeys(settleParent(settleRowTypes(table))));
             case SequenceDescriptor sequence -> settleOwner(sequence);
             case TypeDescriptor _, RoutineDescriptor _ -> settleDefinitions(relation);
           });
@@ -74,6 +75,20 @@ final class MissingObjects {
         }
       }
     }
+  }
+
+  private TableDescriptor settleRowTypes(TableDescriptor table) {
+    for (long id : table.rowTypeTables()) {
+      if (!chosen.containsKey(id)) {
+        remarks.add(
+            "columns of "
+                + describe(table)
+                + " are now of type record: "
+                + describe(id)
+                + ", whose row type they had, is not restored");
+      }
+    }
+    return table.withoutRowTypesOf(id -> !chosen.containsKey(id));
   }
 
   private TableDescriptor settleParent(TableDescriptor table) {

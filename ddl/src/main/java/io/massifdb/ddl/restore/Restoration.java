@@ -55,9 +55,16 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     CatalogSnapshot catalog = target;
     for (Descriptor old : selection.descriptors()) {
       if (ids.exists(old.id())) {
-        requireUsable(old, renumbering.of(old), selection, target);
+        Descriptor wanted = renumbering.of(old);
+        requireUsable(old, wanted, selection, target);
+        if (wanted instanceof SchemaDescriptor schema) {
+          catalog = RestoredCollations.added(schema, catalog);
+        }
       } else {
         Descriptor added = adapted(renumbering.of(roles.within(old)), selection.request());
+        if (added instanceof SchemaDescriptor schema) {
+          added = schema.withCollations(RestoredCollations.lacking(schema, catalog));
+        }
         requireFree(added, catalog);
         catalog = catalog.with(new DescriptorChange(null, added.withVersion(1)));
       }

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -66,13 +67,18 @@ public record Selection(
 
     Set<Long> parents = new TreeSet<>();
     relations.values().forEach(it -> parents.addAll(List.of(it.databaseId(), it.schemaId())));
+    List<SchemaDescriptor> schemas = List.copyOf(source.schemas());
+    if (request.isOfTables()) {
+      schemas = Each.map(schemas, it -> RestoredCollations.usedBy(relations.values(), it));
+      schemas.stream().filter(it -> !it.collations().isEmpty()).forEach(it -> parents.add(it.id()));
+    }
     LongPredicate whole = id -> request.isOfCluster() || ids.contains(id);
     CatalogSnapshot chosen =
         CatalogSnapshot.of(
             0,
             Each.filter(source.databases(), it -> whole.test(it.id()) || parents.contains(it.id())),
             Each.filter(
-                source.schemas(),
+                schemas,
                 it ->
                     (whole.test(it.databaseId()) || parents.contains(it.id()))
                         && !CatalogNames.isTemporary(it.name())),

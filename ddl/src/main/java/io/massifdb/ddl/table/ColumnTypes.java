@@ -33,7 +33,7 @@ public final class ColumnTypes {
       case AlterAction.AddColumn(var column, boolean ifNotExists) ->
           new AlterAction.AddColumn(resolved(column, context), ifNotExists);
       case AlterAction.SetType(var column, var type, var using) ->
-          new AlterAction.SetType(column, context.resolve(type), using);
+          new AlterAction.SetType(column, context.resolveForColumn(type), using);
       default -> action;
     };
   }
@@ -41,7 +41,7 @@ public final class ColumnTypes {
   private static ColumnDefinition resolved(ColumnDefinition column, DdlContext context) {
     return new ColumnDefinition(
         column.name(),
-        context.resolve(column.type()),
+        context.resolveForColumn(column.type()),
         column.serial(),
         column.filling(),
         column.sequence(),

@@ -38,7 +38,7 @@ public final class ExpressionColumns {
         ColumnDescriptor.of(
                 id,
                 "........expression." + id + "........",
-                context.values().type(sql, table),
+                context.values().type(sql, table).withoutTableNames(),
                 true)
             .withDefault(sql)
             .withFilling(ColumnDescriptor.Filling.GENERATED)

@@ -5,12 +5,9 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.CatalogCollations.Found;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.DefinedCollation;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.role.Owners;
@@ -20,10 +17,7 @@ import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextParser;
-import io.massifdb.expression.type.RangeDefinition;
-import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
@@ -32,10 +26,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** CREATE and DROP COLLATION. */
+/** CREATE, ALTER and DROP COLLATION. */
 public final class CollationDefinitions {
   private static final Set<String> OPTIONS =
       Set.of("from", "locale", "lc_collate", "lc_ctype", "provider", "deterministic", "version");
@@ -57,11 +50,10 @@ public final class CollationDefinitions {
         throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
       }
     }
-    List<DefinedCollation> all = new ArrayList<>(schema.collations());
-    all.add(
+    DefinedCollation defined =
         new DefinedCollation(
-            TypeDefinitions.newOid(context), collation, context.role(context.user()).id()));
-    return SchemaChange.of(context.catalog().with(schema.withCollations(all)));
+            TypeDefinitions.newOid(context), collation, context.role(context.user()).id());
+    return SchemaChange.of(with(defined, schema, context.catalog()));
   }
 
   private static Collation collation(String name, Map<String, String> options, DdlContext context) {
@@ -121,6 +113,62 @@ public final class CollationDefinitions {
     return SchemaChange.of(context.catalog().with(found.schema().withCollations(all)));
   }
 
+  static SchemaChange alter(TypeChange.AlterCollation alter, DdlContext context) {
+    Found found = find(alter.name(), context).orElseThrow(() -> missing(alter.name()));
+    SqlIdentifier newName = alter.newName();
+    SqlIdentifier newSchema = alter.newSchema();
+    if (newName != null) {
+      return renamed(found, last(newName), context);
+    }
+    if (newSchema == null) {
+      found.defined().collation().requireThisVersion();
+      return SchemaChange.nothing(context.catalog(), "00000", "version has not changed");
+    }
+    DdlContext without = context.with(without(found, context.catalog()));
+    SchemaDescriptor target =
+        without.targetSchema(newSchema.plus(found.defined().name(), newSchema.getParserPosition()));
+    return SchemaChange.of(with(found.defined(), target, without.catalog()));
+  }
+
+  private static SchemaChange renamed(Found found, String name, DdlContext context) {
+    if (known(context).defined(name).isPresent() || BuiltInCollations.find(name) != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT, "collation \"" + name + "\" already exists");
+    }
+    DefinedCollation old = found.defined();
+    Collation rules = old.collation();
+    for (Relation relation : context.catalog().relations()) {
+      if (relation.databaseId() == context.databaseId() && CollationUses.uses(relation, rules)) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "cannot rename collation " + old.name() + " because " + relation.name() + " uses it");
+      }
+    }
+    CatalogSnapshot rest = without(found, context.catalog());
+    Collation renamed =
+        new Collation(name, rules.locale(), rules.deterministic(), rules.version(), false);
+    return SchemaChange.of(
+        with(
+            new DefinedCollation(old.id(), renamed, old.ownerId()),
+            rest.schema(found.schema().id()).orElseThrow(),
+            rest));
+  }
+
+  private static CatalogSnapshot with(
+      DefinedCollation defined, SchemaDescriptor schema, CatalogSnapshot catalog) {
+    List<DefinedCollation> all = new ArrayList<>(schema.collations());
+    all.add(defined);
+    return catalog.with(schema.withCollations(all));
+  }
+
+  private static CatalogSnapshot without(Found found, CatalogSnapshot catalog) {
+    return catalog.with(
+        found
+            .schema()
+            .withCollations(
+                Each.filter(found.schema().collations(), it -> !it.equals(found.defined()))));
+  }
+
   static SchemaChange drop(TypeChange.DropCollations drop, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : drop.names()) {
@@ -139,10 +187,7 @@ public final class CollationDefinitions {
         continue;
       }
       requireUnused(found.defined(), drop.cascade(), now.catalog(), now.databaseId());
-      List<DefinedCollation> rest =
-          Each.filter(found.schema().collations(), it -> !it.equals(found.defined()));
-      change =
-          change.then(SchemaChange.of(now.catalog().with(found.schema().withCollations(rest))));
+      change = change.then(SchemaChange.of(without(found, now.catalog())));
     }
     return change;
   }
@@ -165,7 +210,8 @@ public final class CollationDefinitions {
   private static void requireUnused(
       DefinedCollation defined, boolean cascade, CatalogSnapshot catalog, long databaseId) {
     for (Relation relation : catalog.relations()) {
-      if (relation.databaseId() == databaseId && uses(relation, defined.collation())) {
+      if (relation.databaseId() == databaseId
+          && CollationUses.uses(relation, defined.collation())) {
         throw new SqlException(
             cascade ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
             "cannot drop collation " + defined.name() + " because other objects depend on it",
@@ -174,23 +220,6 @@ public final class CollationDefinitions {
                 + " collation.");
       }
     }
-  }
-
-  private static boolean uses(Relation relation, Collation collation) {
-    Pattern clause =
-        Pattern.compile(
-            Pattern.quote(" COLLATE " + Quoting.identifier(collation.name())) + "(?!\\w)");
-    return Each.any(Definition.of(relation), it -> clause.matcher(it.text()).find())
-        || (relation instanceof TypeDescriptor type && uses(type.type(), collation))
-        || (relation instanceof TableDescriptor table
-            && Each.any(table.publicColumns(), it -> uses(it.type(), collation)));
-  }
-
-  private static boolean uses(SqlType type, Collation collation) {
-    RowType row = type.row();
-    return collation.equals(type.collation())
-        || (type.user() instanceof RangeDefinition range && uses(range.subtype(), collation))
-        || (row != null && Each.any(row.types(), it -> uses(it, collation)));
   }
 
   /** The user's collation of that name. */

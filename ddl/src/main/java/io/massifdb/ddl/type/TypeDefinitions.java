@@ -58,6 +58,7 @@ public final class TypeDefinitions {
       case TypeChange.AlterFields alter -> CompositeFields.alter(alter, context);
       case TypeChange.CreateCollation create -> CollationDefinitions.create(create, context);
       case TypeChange.SetCollationOwner set -> CollationDefinitions.setOwner(set, context);
+      case TypeChange.AlterCollation alter -> CollationDefinitions.alter(alter, context);
       case TypeChange.DropCollations drop -> CollationDefinitions.drop(drop, context);
       case TypeChange.CreateCast create -> CastDefinitions.create(create, context);
       case TypeChange.DropCast drop -> CastDefinitions.drop(drop, context);

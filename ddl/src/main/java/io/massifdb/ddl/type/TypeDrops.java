@@ -15,6 +15,7 @@ import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RangeDefinition;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ public final class TypeDrops {
     String object = "type " + type.name();
     List<String> lines = new ArrayList<>();
     for (TableDescriptor table : tables) {
-      ColumnDescriptor column = visible(table, type);
+      ColumnDescriptor column = visible(table, type.type());
       if (column != null) {
         lines.add(
             "column %s of %s %s depends on %s"
@@ -106,15 +107,14 @@ public final class TypeDrops {
       change = change.then(withoutType(domain, true, context.with(change.catalog())));
     }
     for (TableDescriptor table : tables) {
-      change = change.then(withoutColumns(table.id(), type, context.with(change.catalog())));
+      change = change.then(withoutColumns(table.id(), type.type(), context.with(change.catalog())));
     }
     CatalogSnapshot rest =
         CastDefinitions.without(type, change.catalog()).withoutRelation(type.id());
     return change.then(SchemaChange.of(Dependents.without(type.id(), 0, context.with(rest))));
   }
 
-  private static SchemaChange withoutColumns(
-      long tableId, TypeDescriptor type, DdlContext context) {
+  static SchemaChange withoutColumns(long tableId, SqlType type, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     while (true) {
       CatalogSnapshot catalog = change.catalog();
@@ -136,9 +136,9 @@ public final class TypeDrops {
 
   /** A dropped column stays in the descriptor, of its type, as long as others may write it. */
   private static @org.jspecify.annotations.Nullable ColumnDescriptor visible(
-      TableDescriptor table, TypeDescriptor type) {
+      TableDescriptor table, SqlType type) {
     return table.visibleColumns().stream()
-        .filter(column -> TypeUses.uses(column.type(), type.type()))
+        .filter(column -> TypeUses.uses(column.type(), type))
         .findFirst()
         .orElse(null);
   }

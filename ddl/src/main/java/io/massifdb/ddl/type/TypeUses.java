@@ -38,9 +38,27 @@ public final class TypeUses {
    * As {@link #redefined}, for a change of labels or fields: constants and expressions follow it.
    */
   static SchemaChange respelled(TypeDescriptor type, SqlType changed, DdlContext context) {
-    CatalogSnapshot catalog = redefined(type, changed, context.catalog());
+    List<Relation> holders = new ArrayList<>(tables(type, context.catalog()));
+    context.catalog().types(type.databaseId()).stream()
+        .filter(it -> uses(it.type(), type.type()))
+        .forEach(holders::add);
+    return respelled(
+        type.type(), changed, holders, redefined(type, changed, context.catalog()), context);
+  }
+
+  /**
+   * @param holders those made of the type, as the context has them
+   * @param redefined the catalog in which they have the changed type
+   */
+  static SchemaChange respelled(
+      SqlType type,
+      SqlType changed,
+      List<? extends Relation> holders,
+      CatalogSnapshot redefined,
+      DdlContext context) {
+    CatalogSnapshot catalog = redefined;
     Deparser deparser = context.deparser();
-    for (Relation before : users(type, context.catalog())) {
+    for (Relation before : users(holders, context.catalog())) {
       List<Definition> old = Definition.of(before);
       catalog =
           Definitions.rewritten(
@@ -53,8 +71,7 @@ public final class TypeUses {
                               && was.number() == it.number()
                               && StoredText.isResolved(was.text()))
                       .findFirst()
-                      .map(was ->
-                          deparser.retyped(was, part -> replaced(part, type.type(), changed)))
+                      .map(was -> deparser.retyped(was, part -> replaced(part, type, changed)))
                       .orElse(it.text()),
               catalog);
     }
@@ -62,11 +79,7 @@ public final class TypeUses {
   }
 
   /** Those in whose definitions a value of the type can occur. */
-  private static Set<Relation> users(TypeDescriptor type, CatalogSnapshot catalog) {
-    List<Relation> holders = new ArrayList<>(tables(type, catalog));
-    catalog.types(type.databaseId()).stream()
-        .filter(it -> uses(it.type(), type.type()))
-        .forEach(holders::add);
+  private static Set<Relation> users(List<? extends Relation> holders, CatalogSnapshot catalog) {
     Set<Relation> users = new LinkedHashSet<>(holders);
     holders.forEach(holder -> catalog.dependents(holder.id()).forEach(it -> users.add(it.owner())));
     return users;

@@ -1,5 +1,7 @@
 package io.massifdb.expression.collation;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.KeyOrder;
 
 /// The rules by which strings are ordered.
@@ -24,6 +26,16 @@ public record Collation(
 
   public boolean isByCodePoints() {
     return locale.isEmpty();
+  }
+
+  /// 55000 when its sort keys are those of another ICU than this node has.
+  public void requireThisVersion() {
+    if (!isByCodePoints() && !version.equals(IcuOrder.VERSION)) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "collation \"%s\" has the sort keys of ICU %s, but this node has ICU %s"
+              .formatted(name, version, IcuOrder.VERSION));
+    }
   }
 
   public Collation withExplicit(boolean said) {

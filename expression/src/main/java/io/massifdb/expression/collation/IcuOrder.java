@@ -47,12 +47,7 @@ record IcuOrder(Collation collation, boolean padded) implements KeyOrder {
 
   @Override
   public byte[] key(Object value) {
-    if (!collation.version().equals(VERSION)) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "collation \"%s\" has the sort keys of ICU %s, but this node has ICU %s"
-              .formatted(collation.name(), collation.version(), VERSION));
-    }
+    collation.requireThisVersion();
     String text = significant(value);
     Headroom.require(8L * text.length());
     ByteWriter key = new ByteWriter(32);

@@ -8,6 +8,7 @@ import io.massifdb.expression.citext.CitextFunctions;
 import io.massifdb.expression.codec.PartitionHash;
 import io.massifdb.expression.codec.PostgresHash;
 import io.massifdb.expression.codec.Shards;
+import io.massifdb.expression.collation.CollationFunctions;
 import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.crypto.CryptoFunctions;
 import io.massifdb.expression.function.array.ArrayFunctions;
@@ -97,6 +98,7 @@ public final class FunctionLibrary {
     BitFunctions.register(registry);
     RangeFunctions.register(registry);
     MoneyFunctions.register(registry);
+    CollationFunctions.register(registry);
     Macaddr8Type.register(registry);
     XmlType.register(registry);
     ShapeFunctions.register(registry);

@@ -37,6 +37,7 @@ public final class MoneyFunctions {
       registry.strict(
           "/(money," + type + ") money", (a, _) -> rounded(integer(a, 0) / divisor(real(a, 1))));
     }
+    registry.strict("cash_words(money) text", (a, _) -> MoneyWords.of(integer(a, 0)));
     registry.aggregate(
         "sum(money) money",
         (_, result) ->

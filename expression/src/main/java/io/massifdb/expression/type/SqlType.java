@@ -4,6 +4,7 @@ import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.value.IntervalFields;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -213,8 +214,8 @@ public record SqlType(
     return user instanceof DomainType domain ? domain : null;
   }
 
-  /// With a row of the same fields in place of each table's row type. A descriptor keeps types so,
-  /// since its values do not follow later changes of the table.
+  /// With a row of the same fields in place of each table's row type. Only the columns of tables
+  /// follow changes of a table; other descriptors keep types so.
   public SqlType withoutTableNames() {
     if (element != null && element.user instanceof RowType) {
       SqlType plain = element.withoutTableNames();
@@ -228,6 +229,19 @@ public record SqlType(
             Each.map(
                 row.fields(),
                 field -> new RowType.Field(field.name(), field.type().withoutTableNames()))));
+  }
+
+  /// The ids of the tables whose row types it is made of.
+  public List<Long> rowTypeTables() {
+    if (element != null) {
+      return element.rowTypeTables();
+    }
+    if (!(user instanceof RowType row)) {
+      return List.of();
+    }
+    List<Long> ids = new ArrayList<>(row.isOfTable() ? List.of((long) row.oid()) : List.of());
+    row.types().forEach(field -> ids.addAll(field.rowTypeTables()));
+    return ids;
   }
 
   /// The type below a domain; any other type itself.

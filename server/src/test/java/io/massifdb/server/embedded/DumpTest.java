@@ -49,6 +49,27 @@ class DumpTest {
             "SELECT pg_catalog.lo_create('77');");
   }
 
+  @Test
+  void typesAndCollationsAreRestored() throws Exception {
+    Optional<Path> dump = ThrowawayPostgres.program("pg_dump");
+    Optional<Path> psql = ThrowawayPostgres.program("psql");
+    assumeTrue(dump.isPresent() && psql.isPresent());
+    List<Path> scripts = new ArrayList<>(List.of(TypedObjectsTest.OBJECTS));
+    for (String database : List.of("typed", "retyped")) {
+      try (Connection admin = CLUSTER.connect(0)) {
+        run(admin, "CREATE DATABASE " + database);
+      }
+      call(psql.get(), database, "-v", "ON_ERROR_STOP=1", "-q1f", scripts.getLast().toString());
+      scripts.add(dump(dump.get(), database));
+    }
+    assertThat(statements(scripts.get(2)))
+        .isEqualTo(statements(scripts.get(1)))
+        .contains(
+            "CREATE TYPE s.hours AS RANGE (",
+            "    n text COLLATE s.numbers,",
+            "    row_of_u public.u");
+  }
+
   /** As in PostgreSQL, the first restore may flatten an AND or move a cast. */
   @Test
   void definitionsOfEveryKindAreRestored() throws Exception {

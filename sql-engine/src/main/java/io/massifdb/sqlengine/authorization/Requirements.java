@@ -337,6 +337,14 @@ final class Requirements {
             .filter(found -> !owner.equals(found.owner(catalog)))
             .ifPresent(found -> createIn(found.schema(), Rights.of(catalog, owner, false)));
       }
+      case TypeChange.AlterCollation it -> {
+        ownCollation(it.name());
+        Optional.ofNullable(it.newSchema()).ifPresent(this::moveTo);
+        if (it.newName() != null) {
+          CollationDefinitions.find(it.name(), context)
+              .ifPresent(found -> createIn(found.schema(), context.rights()));
+        }
+      }
       case TypeChange.DropCollations it -> it.names().forEach(this::ownCollation);
       case TypeChange.CreateCast it -> new CastOwnership(context).create(it);
       case TypeChange.DropCast it -> new CastOwnership(context).drop(it);

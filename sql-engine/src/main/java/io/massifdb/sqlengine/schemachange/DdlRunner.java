@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.DdlContext;
@@ -14,6 +15,7 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.table.Truncation;
+import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
@@ -134,6 +136,9 @@ public final class DdlRunner {
       return;
     }
     change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
+    change =
+        TableRowTypes.settled(
+            change, services.settings().isActive(DescriptorFormatCodec.NEWEST), context);
     change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {

@@ -61,12 +61,24 @@ final class CollationParser {
   /// ALTER COLLATION, whose words were read.
   Statement alter() throws ParseException {
     SqlIdentifier name = statements.name();
-    if (!in.accept("owner")) {
-      throw in.unsupported("ALTER COLLATION " + in.peek(1).image, in.peek(1));
+    if (in.accept("owner")) {
+      in.expect(TO);
+      return new Statement.DefineType(
+          new TypeChange.SetCollationOwner(name, new RoleParser(statements).role()));
     }
-    in.expect(TO);
-    return new Statement.DefineType(
-        new TypeChange.SetCollationOwner(name, new RoleParser(statements).role()));
+    SqlIdentifier newName = null;
+    SqlIdentifier newSchema = null;
+    if (in.accept("rename")) {
+      in.expect(TO);
+      newName = in.SimpleIdentifier();
+    } else if (in.accept("set")) {
+      in.expect("schema");
+      newSchema = in.SimpleIdentifier();
+    } else {
+      in.expect("refresh");
+      in.expect("version");
+    }
+    return new Statement.DefineType(new TypeChange.AlterCollation(name, newName, newSchema));
   }
 
   /// DROP COLLATION, whose words were read.

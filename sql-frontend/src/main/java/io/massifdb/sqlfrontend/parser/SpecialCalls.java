@@ -6,14 +6,18 @@ import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /// Calls with words between their arguments, turned into plain calls: EXTRACT, POSITION, SUBSTRING,
-/// OVERLAY, TRIM.
+/// OVERLAY, TRIM, COLLATION FOR.
 final class SpecialCalls {
   private SpecialCalls() {}
 
   static boolean ahead(QueryParser in) {
     SqlToken word = in.peek(1);
+    if (word.is("collation") && in.word(2, "for")) {
+      return in.peek(3).kind == MassifGrammarConstants.LPAREN;
+    }
     if (word.kind != MassifGrammarConstants.IDENT
         || word.quoted
         || in.peek(2).kind != MassifGrammarConstants.LPAREN) {
@@ -21,6 +25,15 @@ final class SpecialCalls {
     }
     return switch (word.value) {
       case "extract", "position", "substring", "overlay", "trim", "normalize" -> true;
+      case "xmlelement",
+          "xmlexists",
+          "xmlforest",
+          "xmlparse",
+          "xmlpi",
+          "xmlroot",
+          "xmlserialize",
+          "xmltable" ->
+          true;
       default -> false;
     };
   }
@@ -28,10 +41,17 @@ final class SpecialCalls {
   /// Reads from the parenthesis on.
   static Expr read(QueryParser in, SqlToken word) throws ParseException {
     int pos = word.beginColumn;
+    if (word.value.startsWith("xml")) {
+      throw in.unsupported(word.value.toUpperCase(Locale.ROOT), word);
+    }
+    if (word.is("collation")) {
+      in.next();
+    }
     in.expect(MassifGrammarConstants.LPAREN);
     Expr call =
         switch (word.value) {
           case "extract" -> extract(in, pos);
+          case "collation" -> Expr.Call.of("pg_collation_for", List.of(in.Expression()), pos);
           case "position" -> position(in, pos);
           case "substring" -> substring(in, pos);
           case "overlay" -> overlay(in, pos);

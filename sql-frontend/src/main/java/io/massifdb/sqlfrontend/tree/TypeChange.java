@@ -53,6 +53,16 @@ public sealed interface TypeChange {
     }
   }
 
+  /// RENAME TO, SET SCHEMA, or with neither REFRESH VERSION.
+  record AlterCollation(
+      SqlIdentifier name, @Nullable SqlIdentifier newName, @Nullable SqlIdentifier newSchema)
+      implements TypeChange {
+    @Override
+    public String tag() {
+      return "ALTER COLLATION";
+    }
+  }
+
   record SetCollationOwner(SqlIdentifier name, SqlIdentifier owner) implements TypeChange {
     @Override
     public String tag() {

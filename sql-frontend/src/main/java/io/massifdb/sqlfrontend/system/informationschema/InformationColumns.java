@@ -95,7 +95,7 @@ public final class InformationColumns extends ListedTable {
     boolean defined =
         type.kind() == TypeKind.ENUM
             || type.range() != null
-            || (type.base().user() instanceof RowType row && row.isNamed())
+            || (type.base().user() instanceof RowType row && row.isOfTable())
             || Extension.of(type) != null;
     return defined ? "USER-DEFINED" : type.kind().sqlName();
   }

@@ -49,6 +49,13 @@ public final class PgDepend extends ListedTable {
         .set("deptype", "e");
   }
 
+  /// A dump creates a table after those whose row types its columns have.
+  private static void addRowTypes(RowSet rows, TableDescriptor table) {
+    table
+        .rowTypeTables()
+        .forEach(id -> add(rows, PgClass.OID, table.id(), PgClass.OID, id, 0, "n"));
+  }
+
   /// Without them pg_dump makes types in the order of their names.
   private static void addParts(RowSet rows, TypeDescriptor type) {
     DomainType domain = type.type().domain();
@@ -184,6 +191,7 @@ public final class PgDepend extends ListedTable {
     }
     new ExtensionCatalog(database).addMembers(rows);
     database.types().forEach(type -> addParts(rows, type));
+    database.tables().forEach(table -> addRowTypes(rows, table));
     Stream.of(database.types(), database.tables(), RoutineRows.withOperators(database))
         .<Relation>flatMap(List::stream)
         .flatMap(owner -> Definition.of(owner).stream())

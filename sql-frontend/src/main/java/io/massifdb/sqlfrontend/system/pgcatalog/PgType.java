@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.ArrayTypeNames;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
@@ -12,6 +13,8 @@ import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_type`: the system's types, and those of users with the types of their arrays.
@@ -41,9 +44,13 @@ public final class PgType extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     rows.addAll(new ExtensionCatalog(database).types());
+    Map<Long, Map<Long, String>> arrayNames = new TreeMap<>();
     for (TypeDescriptor type : database.typesAndRowTypes()) {
       type(rows.add(), type, database);
-      array(rows.add(), type, database);
+      Map<Long, String> names =
+          arrayNames.computeIfAbsent(
+              type.schemaId(), schema -> ArrayTypeNames.of(schema, database.catalog()));
+      array(rows.add().set("typname", names.get(type.id())), type, database);
     }
   }
 
@@ -113,7 +120,6 @@ public final class PgType extends ListedTable {
   private static void array(RowSet.Row row, TypeDescriptor descriptor, DatabaseView database) {
     common(row, descriptor, database);
     row.set("oid", descriptor.arrayOid())
-        .set("typname", "_" + descriptor.name())
         .set("typlen", -1)
         .set("typtype", "b")
         .set("typcategory", "A")

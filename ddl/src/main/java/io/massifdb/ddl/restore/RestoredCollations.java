@@ -1,0 +1,69 @@
+package io.massifdb.ddl.restore;
+
+import io.massifdb.catalog.CatalogCollations;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DefinedCollation;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.ddl.type.CollationUses;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The collations that restored tables bring into a database, where their names are unique. */
+final class RestoredCollations {
+  private RestoredCollations() {}
+
+  /** The schema with only those of its collations that the relations use. */
+  static SchemaDescriptor usedBy(Collection<Relation> relations, SchemaDescriptor schema) {
+    return schema.collations().isEmpty()
+        ? schema
+        : schema.withCollations(
+            Each.filter(
+                schema.collations(),
+                defined ->
+                    relations.stream()
+                        .anyMatch(it ->
+                            it.databaseId() == schema.databaseId()
+                                && CollationUses.uses(it, defined.collation()))));
+  }
+
+  /**
+   * Those of a restored schema's collations that the database lacks.
+   *
+   * @throws SqlException 42710 if it has one with other rules
+   */
+  static List<DefinedCollation> lacking(SchemaDescriptor restored, CatalogSnapshot target) {
+    CatalogCollations known = new CatalogCollations(target, restored.databaseId());
+    List<DefinedCollation> lacking = new ArrayList<>();
+    for (DefinedCollation wanted : restored.collations()) {
+      CatalogCollations.Found present = known.defined(wanted.name()).orElse(null);
+      if (present == null) {
+        lacking.add(wanted);
+      } else if (!present.defined().collation().equals(wanted.collation())) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            "collation \"" + wanted.name() + "\" already exists with another definition",
+            null,
+            "Restore into another database WITH into_db.");
+      }
+    }
+    return lacking;
+  }
+
+  /** With what the database lacks added to the schema that stands for the restored one. */
+  static CatalogSnapshot added(SchemaDescriptor restored, CatalogSnapshot target) {
+    List<DefinedCollation> lacking = lacking(restored, target);
+    if (lacking.isEmpty()) {
+      return target;
+    }
+    SchemaDescriptor present = target.schema(restored.id()).orElseThrow();
+    return target.with(
+        present.withCollations(
+            Stream.concat(present.collations().stream(), lacking.stream()).toList()));
+  }
+}

@@ -1,0 +1,152 @@
+package io.massifdb.ddl.type;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Columns whose type is the row type of a table or view. Stored rows know their fields by place, so
+ * such a column follows its table when that is renamed, or a column of it is renamed or added.
+ */
+public final class TableRowTypes {
+  private TableRowTypes() {}
+
+  /**
+   * The change, with the columns of the row types that it changes.
+   *
+   * @param named whether a column may name a table as its type; a node of the last format version
+   *     would change the table without it
+   */
+  public static SchemaChange settled(SchemaChange change, boolean named, DdlContext context) {
+    SchemaChange result = change;
+    for (TableDescriptor changed : change.catalog().tablesChangedSince(context.catalog())) {
+      TableDescriptor table = result.catalog().table(changed.id()).orElseThrow();
+      Predicate<Long> unnamed = id -> !named || isTemporary(id, change.catalog());
+      if (table.rowTypeTables().stream().anyMatch(unnamed)) {
+        table = table.withoutRowTypesOf(unnamed);
+        result = result.then(SchemaChange.of(result.catalog().with(table)));
+      }
+      if (table.rowTypeTables().contains(table.id())) {
+        throw new SqlException(
+            SqlState.INVALID_TABLE_DEFINITION,
+            "composite type " + table.name() + " cannot be made a member of itself");
+      } else if (!result.catalog().usersOfRowType(table.id()).isEmpty()) {
+        TableDescriptor before = context.catalog().table(table.id()).orElse(table);
+        result = result.then(followed(before, table, result.catalog(), context));
+      }
+    }
+    return result;
+  }
+
+  /** Such a table ends with its session, whatever depends on it. */
+  private static boolean isTemporary(long tableId, CatalogSnapshot catalog) {
+    return catalog
+        .table(tableId)
+        .flatMap(it -> catalog.schema(it.schemaId()))
+        .filter(it -> CatalogNames.isTemporary(it.name()))
+        .isPresent();
+  }
+
+  private static SchemaChange followed(
+      TableDescriptor before, TableDescriptor after, CatalogSnapshot catalog, DdlContext context) {
+    List<ColumnDescriptor> old = before.visibleColumns();
+    List<ColumnDescriptor> now = after.visibleColumns();
+    List<TableDescriptor> users = catalog.usersOfRowType(after.id());
+    for (int i = 0; i < old.size(); i++) {
+      ColumnDescriptor column = old.get(i);
+      int number = before.columnNumber(column.id());
+      boolean stays = i < now.size() && after.columnNumber(now.get(i).id()) == number;
+      // A column whose values are converted is replaced by another of its name.
+      if (!stays && !Each.any(now, it -> it.name().equals(column.name()))) {
+        return detached(after, users, catalog);
+      }
+      if (!stays || !isSame(column.type(), now.get(i).type())) {
+        TableDescriptor user = users.getFirst();
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "cannot alter table \"%s\" because column \"%s.%s\" uses its row type"
+                .formatted(before.name(), user.name(), column(user, before).name()));
+      }
+    }
+    boolean same =
+        before.name().equals(after.name())
+            && Each.map(old, ColumnDescriptor::name).equals(Each.map(now, ColumnDescriptor::name));
+    return same
+        ? SchemaChange.of(catalog)
+        : TypeUses.respelled(
+            rowType(before),
+            rowType(after),
+            context.catalog().usersOfRowType(after.id()),
+            TypeUses.replaced(catalog, rowType(before), rowType(after)),
+            context);
+  }
+
+  private static boolean isSame(SqlType one, SqlType other) {
+    return one.catalogOid() == other.catalogOid()
+        && one.typmod() == other.typmod()
+        && Objects.equals(one.collation(), other.collation());
+  }
+
+  /** A column of the table was dropped, and stored rows still have it. */
+  private static SchemaChange detached(
+      TableDescriptor table, List<TableDescriptor> users, CatalogSnapshot catalog) {
+    SchemaChange change = SchemaChange.of(catalog);
+    for (TableDescriptor user : users) {
+      TableDescriptor plain =
+          user.withoutRowTypesOf(id -> id == table.id()).withVersion(user.version() + 1);
+      change =
+          change
+              .then(SchemaChange.of(change.catalog().with(plain)))
+              .with(
+                  new SchemaChange.Notice(
+                      "01000",
+                      "columns of table \"%s\" that had the row type of \"%s\" keep their fields, and are now of type record"
+                          .formatted(user.name(), table.name())));
+    }
+    return change;
+  }
+
+  /** For the error of a DROP without CASCADE. */
+  public static List<String> dependents(
+      TableDescriptor table, Set<Long> leaving, CatalogSnapshot catalog) {
+    return catalog.usersOfRowType(table.id()).stream()
+        .filter(user -> !leaving.contains(user.id()))
+        .map(user ->
+            "column %s of table %s depends on type %s"
+                .formatted(column(user, table).name(), user.name(), table.name()))
+        .toList();
+  }
+
+  /** Without the columns of the table's row type. */
+  public static CatalogSnapshot withoutColumnsOf(
+      TableDescriptor table, Set<Long> leaving, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (TableDescriptor user : catalog.usersOfRowType(table.id())) {
+      if (!leaving.contains(user.id())) {
+        catalog =
+            TypeDrops.withoutColumns(user.id(), rowType(table), context.with(catalog)).catalog();
+      }
+    }
+    return catalog;
+  }
+
+  private static ColumnDescriptor column(TableDescriptor user, TableDescriptor table) {
+    return Objects.requireNonNull(TypeUses.column(user, rowType(table)));
+  }
+
+  private static SqlType rowType(TableDescriptor table) {
+    return SqlType.row(CatalogTypes.rowType(table));
+  }
+}
