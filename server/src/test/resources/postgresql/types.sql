@@ -61,11 +61,8 @@ SELECT '12:34:56.789'::time, '12:34:56+02'::timetz, '2024-02-29 12:00'::timestam
 SELECT '{1,2,3}'::int[], '{{1,2},{3,4}}'::int[], ARRAY[[1,2],[3,4]], '{a,"b c",NULL}'::text[];
 SELECT 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11'::uuid, '{"a": [1,2]}'::json, '{"b":1,"a":[1,2]}'::jsonb;
 SELECT 'pg_class'::regclass, 'int4'::regtype, 'public'::regnamespace, 1259::regclass;
--- differs: not supported yet
 SELECT '12.34'::money;
--- differs: not supported yet
 SELECT B'101', '101'::bit(3), '1011'::varbit;
--- differs: not supported yet
 SELECT '[1,5)'::int4range, int4range(1, 5) @> 3;
 SELECT '192.168.0.1/24'::inet, '10.0.0.0/8'::cidr;
 SELECT '(1,2)'::point;
