@@ -27,7 +27,6 @@ SELECT 'abc' LIKE 'a%', 'abc' NOT LIKE 'b%', 'ABC' ILIKE 'a_c', 'abc' SIMILAR TO
 -- differs: not supported yet
 SELECT normalize('a', NFC), unistr('\0061'), to_ascii('a') IS NULL;
 SELECT encode('abc', 'base64'), decode('YWJj', 'base64'), encode('\x1234', 'hex'), encode('a\b'::bytea, 'escape'), convert_from('\x61', 'UTF8'), convert_to('a', 'UTF8');
--- differs: bytea functions find unknown literals of theirs first
 SELECT length('\x1234'::bytea), substring('\x123456'::bytea from 2 for 1), get_byte('\x1234', 0), set_byte('\x1234', 0, 255), get_bit('\x01', 0), sha256('abc'), '\x12'::bytea || '\x34'::bytea, bit_count('\x0f'::bytea);
 -- differs: crc32 is more than PostgreSQL 15 has
 SELECT crc32('abc');

@@ -45,9 +45,7 @@ CREATE TABLE nd (a int UNIQUE);
 INSERT INTO nd VALUES (NULL), (NULL);
 CREATE UNIQUE INDEX t_uni ON t (a);
 -- section: catalog
--- differs: not supported yet
 SELECT indexname, indexdef FROM pg_indexes WHERE tablename IN ('t', 'u') ORDER BY indexname;
--- differs: not supported yet
 SELECT c.relname, i.indisunique, i.indisprimary, i.indpred IS NOT NULL AS partial, i.indexprs IS NOT NULL AS expr, i.indnkeyatts, i.indnatts FROM pg_index i JOIN pg_class c ON c.oid = i.indexrelid WHERE i.indrelid = 't'::regclass ORDER BY 1;
 DROP INDEX t_desc;
 DROP INDEX t_desc;
@@ -56,5 +54,4 @@ DROP INDEX t_pkey;
 DROP INDEX CONCURRENTLY t_conc;
 REINDEX TABLE t;
 ALTER TABLE t DROP COLUMN c;
--- differs: not supported yet
 SELECT indexname FROM pg_indexes WHERE tablename = 't' ORDER BY indexname;

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.extension;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.extension.DefinedDictionary;
@@ -153,6 +154,14 @@ public final class SearchCatalog {
   public static @Nullable String display(TypeKind kind, long oid, DatabaseView database) {
     return ExtensionCatalog.names(database)
         .name(SearchObject.Kind.of(kind), oid, database.searchPath());
+  }
+
+  public static boolean isParser(long oid) {
+    return oid == PARSER;
+  }
+
+  public static boolean isTemplate(long oid) {
+    return Each.any(List.of(DictionaryTemplate.values()), it -> it.oid() == oid);
   }
 
   public static @Nullable Boolean isVisible(TypeKind kind, long oid, DatabaseView database) {

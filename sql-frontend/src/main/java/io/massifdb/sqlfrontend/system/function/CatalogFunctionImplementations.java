@@ -266,6 +266,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_ts_config_is_visible" -> SearchCatalog.isVisible(TypeKind.REGCONFIG, oid, database);
       case "pg_ts_dict_is_visible" ->
           SearchCatalog.isVisible(TypeKind.REGDICTIONARY, oid, database);
+      case "pg_ts_parser_is_visible" -> SearchCatalog.isParser(oid) ? true : null;
+      case "pg_ts_template_is_visible" -> SearchCatalog.isTemplate(oid) ? true : null;
       case "pg_type_is_visible" -> typeIsVisible(oid);
       case "pg_function_is_visible" -> functionIsVisible(oid);
       // There are no such objects.
