@@ -198,7 +198,9 @@ class FixtureTest {
     for (String line : recorded) {
       if (line.startsWith(QUERY)) {
         lines.add(line);
-        lines.addAll(rows(session, line.substring(QUERY.length())));
+        for (String row : rows(session, line.substring(QUERY.length()))) {
+          lines.addAll(List.of(row.split("\n", -1)));
+        }
       }
     }
     return lines;

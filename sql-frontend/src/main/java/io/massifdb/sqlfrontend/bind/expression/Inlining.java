@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.RoutineBody;
+import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -38,8 +39,11 @@ final class Inlining {
 
   private final Binding binding;
   private final RoutineDescriptor routine;
+  private final RoutineOptions.Volatility promise;
 
-  Inlining(Binding binding, RoutineDescriptor routine) {
+  /// @param promise a body that is less steady than this is not inlined
+  Inlining(Binding binding, RoutineDescriptor routine, RoutineOptions.Volatility promise) {
+    this.promise = promise;
     this.binding = binding;
     this.routine = routine;
   }
@@ -114,7 +118,7 @@ final class Inlining {
 
   /// A function may be declared steadier than its body is, as the wrappers for indexes are.
   private boolean keepsPromise(RexNode body, List<Value> inputs) {
-    return switch (routine.options().volatility()) {
+    return switch (promise) {
       case VOLATILE -> true;
       case STABLE -> !Contents.of(body).isVolatile();
       case IMMUTABLE -> isImmutable(body, inputs);

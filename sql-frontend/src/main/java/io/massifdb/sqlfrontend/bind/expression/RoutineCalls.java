@@ -223,11 +223,12 @@ final class RoutineCalls {
     if (call.has(Expr.Call.Flag.ARGUMENTS)) {
       return packed(routine, inputs, result);
     }
-    // What is stored must be immutable, and a body in the call's place would hide that it is not.
-    boolean refused =
+    // What is stored must be immutable. A function that does not say so passes if its body is.
+    RoutineOptions.Volatility promise =
         expressions.scope().clause() == Clause.GENERATED
-            && routine.options().volatility() != RoutineOptions.Volatility.IMMUTABLE;
-    RexNode inlined = refused ? null : new Inlining(binding, routine).of(inputs, result);
+            ? RoutineOptions.Volatility.IMMUTABLE
+            : routine.options().volatility();
+    RexNode inlined = new Inlining(binding, routine, promise).of(inputs, result);
     if (inlined != null) {
       return inlined;
     }

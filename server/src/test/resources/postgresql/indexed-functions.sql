@@ -1,0 +1,16 @@
+CREATE TABLE if_crate (name text PRIMARY KEY, at timestamptz);
+CREATE FUNCTION if_canonical(text) RETURNS text LANGUAGE sql AS $$ SELECT replace(lower($1), '-', '_') $$;
+CREATE UNIQUE INDEX if_crate_name ON if_crate (if_canonical(name));
+INSERT INTO if_crate VALUES ('Serde-Json');
+INSERT INTO if_crate VALUES ('serde_json');
+SELECT name FROM if_crate WHERE if_canonical(name) = if_canonical('SERDE-json');
+CREATE FUNCTION if_salted(text) RETURNS text LANGUAGE sql AS $$ SELECT $1 || random()::text $$;
+CREATE INDEX ON if_crate (if_salted(name));
+CREATE FUNCTION if_mine(text) RETURNS text LANGUAGE sql AS $$ SELECT $1 || current_setting('search_path') $$;
+CREATE INDEX ON if_crate (if_mine(name));
+CREATE FUNCTION if_day(timestamptz) RETURNS date STABLE LANGUAGE sql AS $$ SELECT $1::date $$;
+CREATE INDEX ON if_crate (if_day(at));
+CREATE FUNCTION if_nested(text) RETURNS text LANGUAGE sql AS $$ SELECT lower(if_salted($1)) $$;
+CREATE INDEX ON if_crate (if_nested(name));
+CREATE FUNCTION if_called(text) RETURNS text LANGUAGE plpgsql AS $$ BEGIN RETURN $1; END $$;
+CREATE INDEX ON if_crate (if_called(name));
