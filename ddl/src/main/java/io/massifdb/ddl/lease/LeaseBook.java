@@ -253,6 +253,16 @@ public final class LeaseBook {
     }
   }
 
+  /** Whether the transaction has a fence that was raised after the one of this nonce. */
+  public boolean hasFenceAfter(CatalogLease lease, long nonce) {
+    lock.lock();
+    try {
+      return fences.values().stream().anyMatch(it -> it.owner() == lease && it.nonce() > nonce);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Whether the transaction uses any table. */
   public boolean hasTouched(CatalogLease lease) {
     lock.lock();

@@ -67,8 +67,10 @@ public final class PartitionAlterations {
       return change;
     }
     change = plain.alter(table, action, context);
+    // The parts of a key go with it, ONLY or not.
     AlterAction passed =
-        only || change.catalog().table(table.id()).orElseThrow().equals(table)
+        (only && !(action instanceof AlterAction.DropConstraint))
+                || change.catalog().table(table.id()).orElseThrow().equals(table)
             ? null
             : passed(table, action, context.with(change.catalog()));
     for (int i = 1; passed != null && i < tree.size(); i++) {
@@ -233,7 +235,10 @@ public final class PartitionAlterations {
                   + "\" must be changed in child tables too";
           case AlterAction.SetNotNull set when !set.notNull() ->
               "cannot remove constraint from only the partitioned table when partitions exist";
-          case AlterAction.DropConstraint _, AlterAction.DropExpression _ ->
+          case AlterAction.DropConstraint drop
+              when Each.any(table.checks(), it -> it.name().equals(last(drop.constraint()))) ->
+              "cannot remove constraint from only the partitioned table when partitions exist";
+          case AlterAction.DropExpression _ ->
               "cannot remove constraint from only the partitioned table when partitions exist";
           default -> null;
         };

@@ -34,6 +34,12 @@ final class TableFences {
   /** How long a change waits for another one's fence. */
   private static final Duration FENCE_WAIT = Duration.ofSeconds(30);
 
+  /**
+   * How long the owner of a fence waits outside an older one, whose owner may be waiting for it.
+   * Every cycle of such waits has a youngest fence, so every cycle ends.
+   */
+  private static final Duration YOUNGER_WAIT = Duration.ofSeconds(5);
+
   private final TransactionCoordinator transactions;
   private final FenceEntries fences;
   private final Clock clock;
@@ -82,12 +88,17 @@ final class TableFences {
 
   /** For as long as this table is the one that keeps the transaction waiting. */
   private void waitOutside(long table, CatalogLease lease, Set<Long> tables, Runnable cancelled) {
-    long lastLook = clock.monotonicNanos();
+    long started = clock.monotonicNanos();
+    long lastLook = started;
     try (var _ = Work.waits().forTables(TableWait.Kind.USE, Set.of(table), 0, clock)) {
       while (book.touch(lease, tables) instanceof LeaseBook.Touch.Fenced fenced
           && fenced.tableId() == table) {
         var _ = waits.await(fenced.change(), Waits.SLICE);
         cancelled.run();
+        if (clock.monotonicNanos() - started >= YOUNGER_WAIT.toNanos()
+            && book.hasFenceAfter(lease, fenced.nonce())) {
+          throw new StaleCatalogException("a table is being changed by another transaction", table);
+        }
         if (clock.monotonicNanos() - lastLook >= Waits.PATIENCE.toNanos()) {
           lookAfter(table, fenced.nonce());
           lastLook = clock.monotonicNanos();

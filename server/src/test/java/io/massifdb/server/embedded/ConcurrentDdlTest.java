@@ -9,14 +9,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +72,85 @@ class ConcurrentDdlTest {
       } catch (SQLException e) {
         return e.getSQLState();
       }
+    } finally {
+      sql(one, "ROLLBACK");
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void theYoungerOfTwoFencesThatWaitForEachOtherGivesWay() throws Exception {
+    sql(one, "CREATE TABLE a#(); CREATE TABLE b#(); BEGIN; LOCK a#");
+    sql(two, "BEGIN; LOCK b#");
+    FutureTask<List<String>> older = new FutureTask<>(() -> ask(one, "SELECT count(*) FROM b#"));
+    Thread.ofVirtual().start(older);
+    try {
+      assertThatThrownBy(() -> ask(two, "TABLE a#"))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
+    } finally {
+      sql(two, "ROLLBACK");
+    }
+    assertThat(older.get()).containsExactly("0");
+    sql(one, "COMMIT");
+  }
+
+  @RepeatedTest(5)
+  @Timeout(60)
+  void aTableAndItsPartitionsAreChangedAtOnce() throws Exception {
+    sql(
+        one,
+        """
+        CREATE TABLE u#(id int PRIMARY KEY); CREATE TABLE d#(k int, u int) PARTITION BY LIST (k);
+        CREATE TABLE a# PARTITION OF d# FOR VALUES IN (1); CREATE TABLE b# PARTITION OF d# DEFAULT;
+        INSERT INTO u# VALUES (1); INSERT INTO d# VALUES (1, 1), (2, 1)\
+        """);
+    List<Callable<Void>> changes = new ArrayList<>();
+    for (String ddl :
+        List.of(
+            "ALTER TABLE d# ADD FOREIGN KEY (u) REFERENCES u#",
+            "CREATE INDEX ON a#(u) WHERE u > 0",
+            "CREATE INDEX ON a#(k) WHERE u > 0",
+            "CREATE INDEX ON b#(u) WHERE u > 0")) {
+      Connection session = CLUSTER.connect(changes.size() % 3);
+      changes.add(() -> {
+        try (session) {
+          sql(session, ddl);
+        }
+        return null;
+      });
+    }
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (Future<Void> each : threads.invokeAll(changes)) {
+        each.get();
+      }
+    }
+    assertThat(ask(one, "SELECT count(*) FROM pg_indexes WHERE tablename IN ('a#', 'b#')"))
+        .containsExactly("3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO child# VALUES (9); ALTER TABLE child# DETACH PARTITION part#",
+        "DELETE FROM parent#; ALTER TABLE child# DETACH PARTITION part#",
+        "INSERT INTO loose# VALUES (5); ALTER TABLE child# ATTACH PARTITION loose# FOR VALUES IN"
+            + " (5)"
+      })
+  void aPartitionDoesNotMoveAwayFromItsDeferredChecks(String statements) throws SQLException {
+    sql(
+        one,
+        """
+        CREATE TABLE parent#(id int PRIMARY KEY);
+        CREATE TABLE child#(p int REFERENCES parent# INITIALLY DEFERRED) PARTITION BY LIST (p);
+        CREATE TABLE part# PARTITION OF child# DEFAULT;
+        CREATE TABLE loose#(p int REFERENCES parent# INITIALLY DEFERRED);
+        INSERT INTO parent# VALUES (1); INSERT INTO child# VALUES (1); BEGIN
+        """);
+    try {
+      assertThatThrownBy(() -> sql(one, statements + "; COMMIT"))
+          .isInstanceOfSatisfying(
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("55006"));
     } finally {
       sql(one, "ROLLBACK");
     }

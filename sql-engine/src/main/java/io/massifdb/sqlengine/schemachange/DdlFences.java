@@ -2,12 +2,14 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -52,6 +54,7 @@ final class DdlFences {
     }
     if (!read.isEmpty()) {
       read.addAll(ChangedTables.incompatible(before, change.catalog()));
+      enterFromAbove(before, read);
       fence(read);
     }
     for (SchemaChange.NewIndex index : change.newIndexes()) {
@@ -66,6 +69,22 @@ final class DdlFences {
     }
     own.addAll(filled);
     return own;
+  }
+
+  /**
+   * Reading a partition uses its ancestors, and DDL of an ancestor reads the partitions. So the
+   * statement waits for the fences above a partition before it raises its own.
+   */
+  private void enterFromAbove(CatalogSnapshot catalog, Set<Long> tables) {
+    Set<Long> used = new TreeSet<>();
+    for (long id : tables) {
+      List<TableDescriptor> lineage =
+          catalog.table(id).map(it -> PartitionTree.lineage(catalog, it)).orElse(List.of());
+      if (lineage.size() > 1) {
+        lineage.forEach(it -> used.add(it.id()));
+      }
+    }
+    transaction.touch(used, session.interruption()::check);
   }
 
   /** What others committed before shows from now on, where the isolation level allows it. */

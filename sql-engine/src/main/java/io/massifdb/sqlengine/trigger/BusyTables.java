@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.trigger;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The tables that a session's unfinished statements write, or whose triggers are running. A routine
@@ -37,6 +39,37 @@ final class BusyTables {
       before.table(id).ifPresent(table -> requireTree(table, command, before, after));
     }
     pending.forEach(id -> require(id, command, before, after, "has pending trigger events"));
+  }
+
+  /**
+   * A deferred check finds its rows through the tree of partitions, so it would miss those of a
+   * table that is attached or detached meanwhile.
+   */
+  static void requireNoPendingKeys(
+      String command,
+      CatalogSnapshot before,
+      CatalogSnapshot after,
+      Predicate<ForeignKey> pending) {
+    for (TableDescriptor changed : after.tablesChangedSince(before)) {
+      TableDescriptor old = before.table(changed.id()).orElse(null);
+      if (old == null || parentId(before, old) == parentId(after, changed)) {
+        continue;
+      }
+      for (TableDescriptor each : PartitionTree.lineage(before, old)) {
+        boolean referencedKeysPending =
+            before.referencing(each.id()).stream()
+                .flatMap(child -> child.foreignKeys().stream())
+                .anyMatch(key -> key.referencedTableId() == each.id() && pending.test(key));
+        if (referencedKeysPending || each.foreignKeys().stream().anyMatch(pending)) {
+          throw inUse(command, old, "has pending trigger events");
+        }
+      }
+    }
+  }
+
+  private static long parentId(CatalogSnapshot catalog, TableDescriptor table) {
+    TableDescriptor parent = PartitionTree.parent(catalog, table);
+    return parent == null ? 0 : parent.id();
   }
 
   /** The statement also goes on routing rows to the partitions that it knows, by the old bounds. */

@@ -136,6 +136,8 @@ public final class SessionTriggers implements TriggerSession {
   public void requireIdle(String command, CatalogSnapshot before, CatalogSnapshot after) {
     busy.requireUnchanged(
         command, before, after, transaction.deferredReferences().triggers().tables());
+    BusyTables.requireNoPendingKeys(
+        command, before, after, transaction.deferredReferences()::isPending);
   }
 
   /** Makes a call that was put off, unless its trigger was dropped meanwhile. */
