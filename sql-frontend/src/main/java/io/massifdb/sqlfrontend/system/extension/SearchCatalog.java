@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.system.extension;
 
-import io.massifdb.expression.collect.Each;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.extension.DefinedDictionary;
 import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Configurations;
