@@ -2,23 +2,33 @@ package io.massifdb.server.embedded;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Ports of the loopback address that nobody listens on. A port that the operating system would
  * choose (0) is one that it may give to any outgoing connection a moment later, such as that of
- * another node to the very port; so these are taken from below the range of such ports. Processes
- * begin at different places. Thread-safe.
+ * another node to the very port; so these are taken from below the range of such ports.
+ *
+ * <p>A port is free until its node listens, and again while that node is stopped. So that processes
+ * which run side by side do not take the same one, each claims a block of ports by binding the
+ * block's first. Thread-safe.
  */
 public final class FreePorts {
   private static final int FIRST = 20_000;
   private static final int COUNT = 12_000;
-  private static final int STRIDE_OF_PROCESSES = 101;
-  private static final AtomicInteger NEXT =
-      new AtomicInteger((int) (ProcessHandle.current().pid() * STRIDE_OF_PROCESSES % COUNT));
+  static final int BLOCK = 100;
+
+  /** The block in use, and the one before it, whose nodes may still run. */
+  private static final int KEPT_CLAIMS = 2;
+
+  private static final Deque<Socket> CLAIMS = new ArrayDeque<>();
+  private static int next = (int) (ProcessHandle.current().pid() * BLOCK % COUNT);
 
   private FreePorts() {}
 
@@ -27,18 +37,36 @@ public final class FreePorts {
    *
    * @throws IOException when no port is free
    */
-  public static List<String> addresses(int count) throws IOException {
+  public static synchronized List<String> addresses(int count) throws IOException {
     List<String> addresses = new ArrayList<>();
     for (int tried = 0; addresses.size() < count; tried++) {
       if (tried == COUNT) {
         throw new IOException("no free port from " + FIRST + " on");
       }
-      int port = FIRST + Math.floorMod(NEXT.getAndIncrement(), COUNT);
-      if (isFree(port)) {
+      int port = FIRST + next;
+      boolean beginsBlock = next % BLOCK == 0;
+      next = (next + (beginsBlock && !claim(port) ? BLOCK : 1)) % COUNT;
+      if (!beginsBlock && isFree(port)) {
         addresses.add("127.0.0.1:" + port);
       }
     }
     return addresses;
+  }
+
+  /** The socket neither listens nor connects. */
+  private static boolean claim(int port) throws IOException {
+    Socket claim = new Socket();
+    try {
+      claim.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    } catch (IOException _) {
+      claim.close();
+      return false;
+    }
+    CLAIMS.addLast(claim);
+    if (CLAIMS.size() > KEPT_CLAIMS) {
+      CLAIMS.removeFirst().close();
+    }
+    return true;
   }
 
   private static boolean isFree(int port) {
