@@ -46,6 +46,10 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <argLine/>
+    <!-- Tests run much code a few times: the optimising JIT would take a core and give little back. -->
+    <massif.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</massif.test.jit>
+    <!-- JVMs that run the tests of server and distribution, beside which no other module builds. -->
+    <massif.test.forks>2</massif.test.forks>
     <!-- The build directory of each module; the profile "quick" has its own. -->
     <massif.target>target</massif.target>
     <!-- Modules that no application depends on set this, and get no Maven artifacts in the profile "release". -->
@@ -254,7 +258,9 @@
             <!-- Each javac lives for seconds: the optimising JIT and a concurrent collector never pay off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms512m</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J-Xmn600m</arg>
+            <arg>-J-XX:ReservedCodeCacheSize=128m</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -290,7 +296,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} --enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
+          <argLine>${massif.test.jit} @{argLine} --enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
           <systemPropertyVariables>
             <massif.etcd.testdata>${massif.etcd.testdata}</massif.etcd.testdata>
             <massif.shared>${massif.shared}</massif.shared>
@@ -434,6 +440,15 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Long tests have the machine to themselves, and the JIT and collector of a node. -->
+      <id>long</id>
+      <activation><property><name>massif.long</name></property></activation>
+      <properties>
+        <massif.test.jit/>
+        <massif.test.forks>1</massif.test.forks>
+      </properties>
     </profile>
     <profile>
       <!-- For "./massif test": modules that do not have the test's file compile no tests. -->

@@ -18,6 +18,10 @@ final class Program implements AutoCloseable {
   static final String MASSIF =
       Path.of(System.getProperty("massif.launcher", "../massif")).toAbsolutePath().toString();
 
+  /** Three optimising JITs would leave a short test little of the machine. */
+  private static final String JAVA_OPTIONS =
+      Boolean.getBoolean("massif.long") ? "-Xmx640m" : "-Xmx640m -XX:TieredStopAtLevel=1";
+
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private final List<String> command;
@@ -47,7 +51,7 @@ final class Program implements AutoCloseable {
     this.err = Files.createTempFile(directory, "program", ".err");
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectOutput(out.toFile()).redirectError(err.toFile());
-    builder.environment().putIfAbsent("MASSIF_JAVA_OPTS", "-Xmx640m");
+    builder.environment().putIfAbsent("MASSIF_JAVA_OPTS", JAVA_OPTIONS);
     builder.environment().putAll(environment);
     this.process = builder.start();
     process.getOutputStream().close();

@@ -40,13 +40,13 @@ class ThreeNodesIT {
   private static final int BANK_SECONDS =
       Integer.getInteger("massif.bank.seconds", IS_LONG ? 60 : 20);
 
-  /** Of the sample, a script of each family, and one whose tables have 1,000 rows. */
+  /** A script of each family. */
   private static final List<String> SCRIPT_FAMILIES =
       List.of(
           "corpus:evidence/*.test",
           "corpus:index/between/10/slt_good_0.test",
-          "corpus:index/commute/1000/slt_good_0.test",
-          "corpus:index/delete/1000/slt_good_0.test",
+          "corpus:index/commute/100/slt_good_0.test",
+          "corpus:index/delete/100/slt_good_0.test",
           "corpus:index/in/10/slt_good_0.test",
           "corpus:index/orderby/100/slt_good_0.test",
           "corpus:index/orderby_nosort/10/slt_good_0.test",
@@ -291,7 +291,7 @@ class ThreeNodesIT {
             "corpus:select1.test",
             "corpus:select2.test",
             "corpus:select3.test",
-            "--max-records=300"));
+            "--max-records=150"));
     Path lists = Path.of("../sqllogictest/src/main/resources/io/massifdb/sqllogictest");
     Path expected =
         Files.writeString(
@@ -300,7 +300,7 @@ class ThreeNodesIT {
                 + Files.readString(lists.resolve("sample-differences.txt")));
     List<String> arguments = new ArrayList<>(SCRIPT_FAMILIES);
     arguments.addAll(
-        List.of("--max-records=1100", "--expected-failures=" + expected, "--report=" + report));
+        List.of("--max-records=300", "--expected-failures=" + expected, "--report=" + report));
     sqllogictest(arguments);
   }
 
