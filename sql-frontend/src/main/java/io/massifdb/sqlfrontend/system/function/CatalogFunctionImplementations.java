@@ -10,7 +10,6 @@ import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.extension.DefinedDictionary;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
-import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -33,9 +32,7 @@ import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.TableIndex;
-import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
-import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionTexts;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
@@ -107,7 +104,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     return function.startsWith("has_") || function.equals("pg_has_role")
         ? (Object) privileges.call(function, arguments)
         : function.endsWith("_is_visible")
-            ? isVisible(function, oid(arguments, 0))
+            ? new Visibility(database).of(function, oid(arguments, 0))
             : function.startsWith("pg_get_")
                 ? definition(function, arguments)
                 : other(function, arguments);
@@ -253,49 +250,6 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   private static SqlException unsupported(String function) {
     return new SqlException(
         SqlState.FEATURE_NOT_SUPPORTED, "function " + function + " is not supported");
-  }
-
-  private @Nullable Object isVisible(String function, long oid) {
-    return switch (function) {
-      case "pg_table_is_visible" ->
-          database
-              .relation(oid)
-              .map(relation ->
-                  database.visible(relation.name()).filter(relation::equals).isPresent())
-              .orElse(null);
-      case "pg_ts_config_is_visible" -> SearchCatalog.isVisible(TypeKind.REGCONFIG, oid, database);
-      case "pg_ts_dict_is_visible" ->
-          SearchCatalog.isVisible(TypeKind.REGDICTIONARY, oid, database);
-      case "pg_ts_parser_is_visible" -> SearchCatalog.isParser(oid) ? true : null;
-      case "pg_ts_template_is_visible" -> SearchCatalog.isTemplate(oid) ? true : null;
-      case "pg_type_is_visible" -> typeIsVisible(oid);
-      case "pg_function_is_visible" -> functionIsVisible(oid);
-      // There are no such objects.
-      case "pg_conversion_is_visible", "pg_statistics_obj_is_visible" -> null;
-      // Everything else lives in pg_catalog, which is always searched.
-      default -> true;
-    };
-  }
-
-  private @Nullable Boolean functionIsVisible(long oid) {
-    FunctionCatalog.Entry builtIn = FunctionCatalog.function(oid);
-    if (builtIn != null) {
-      return ExtensionCatalog.isVisible(ExtensionCatalog.owner(builtIn), database);
-    }
-    return RoutineRows.of(oid, database)
-        .map(it -> CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()))
-        .orElse(null);
-  }
-
-  /// Null for what is no type; false where another type of this name comes first in the path.
-  private @Nullable Boolean typeIsVisible(long oid) {
-    if (TypeCatalog.byOid(oid) != null) {
-      return ExtensionCatalog.isVisible(ExtensionCatalog.ownerOfType(oid), database);
-    }
-    return database
-        .type(oid)
-        .map(type -> database.visibleType(type.name()).filter(type::equals).isPresent())
-        .orElse(null);
   }
 
   private @Nullable String expressions(String tree, boolean pretty) {
