@@ -196,6 +196,43 @@ class ShellTest {
   }
 
   @Test
+  void showsTheViewOfTheNamedSchema() {
+    sql("create view twin as select 1 as near");
+    sql("create schema far; create view far.twin as select 2 as far");
+    assertThat(sql("\\sv twin")).contains("1 AS near");
+    assertThat(sql("\\sv far.twin")).contains("2 AS far");
+  }
+
+  @Test
+  void listsDefinitions() {
+    sql(
+        """
+        create schema defs;
+        create function defs.plus(a int, b int) returns int immutable security definer return a + b;
+        create aggregate defs.total(int) (sfunc = defs.plus, stype = int);
+        create operator defs.<+> (function = defs.plus, leftarg = int, rightarg = int);
+        create collation defs.loose (provider = icu, locale = 'de', deterministic = false);
+        create text search configuration defs.words (copy = english);
+        create table defs.log (day int) partition by range (day);
+        create table defs.early partition of defs.log default partition by list (day)
+        """);
+    assertThat(sql("\\df defs.plus").strip())
+        .isEqualTo("defs|plus|integer|a integer, b integer|func");
+    assertThat(sql("\\df+ defs.plus")).contains("|func|immutable|massif|definer||sql|");
+    assertThat(sql("\\da defs.*").strip()).isEqualTo("defs|total|integer|integer|");
+    assertThat(sql("\\do+ defs.*").strip()).isEqualTo("defs|<+>|integer|integer|integer|defs.plus");
+    assertThat(sql("\\dO+ defs.*").strip()).isEqualTo("defs|loose|de|icu|no|massif");
+    assertThat(sql("\\dF+ defs.*").strip()).isEqualTo("defs|words||massif");
+    assertThat(sql("\\dF")).contains("pg_catalog|english|").doesNotContain("words");
+    assertThat(sql("\\dP+ defs.*").lines())
+        .containsExactly(
+            "defs|early|massif|partitioned table|defs.log|", "defs|log|massif|partitioned table||");
+    for (String command : List.of("da", "do", "dO", "dP")) {
+      assertThat(sql("\\" + command)).as("only what is on the search path").doesNotContain("defs|");
+    }
+  }
+
+  @Test
   void rangesOfATableOnTheSearchPath() {
     sql("create table ranged (k int primary key)");
     sql("alter table ranged split at values (5)");

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The lists of the {@code \d} family; a single relation is {@link DescribeRelation}'s. */
 public final class DescribeCommands {
-  private static final String NOT_SYSTEM =
+  static final String NOT_SYSTEM =
       " AND n.nspname <> 'pg_catalog' AND n.nspname <> 'information_schema'"
           + " AND n.nspname NOT LIKE 'pg\\_toast%'";
 
@@ -35,11 +35,14 @@ public final class DescribeCommands {
       relations(plain.substring(1), arguments.nextName(), system, plus);
       return true;
     }
+    if (DefinitionLists.has(plain)) {
+      DefinitionLists.print(catalog, plain, arguments.nextName(), system, plus);
+      return true;
+    }
     switch (plain) {
       case "d" -> d(arguments.nextName(), system, plus);
       case "dn" -> schemas(arguments.nextName(), system, plus);
       case "du", "dg" -> roles(arguments.nextName());
-      case "df" -> functions(arguments.nextName(), system);
       case "dT" -> types(arguments.nextName(), system);
       case "dx" -> extensions(arguments.nextName(), plus);
       case "l", "list" -> databases(arguments.nextName());
@@ -205,25 +208,6 @@ public final class DescribeCommands {
     return String.join("\n", lines);
   }
 
-  private void functions(@Nullable String pattern, boolean system) throws SQLException {
-    catalog.print(
-        catalog
-            .query(
-                "SELECT n.nspname AS \"Schema\", p.proname AS \"Name\","
-                    + " pg_catalog.pg_get_function_result(p.oid) AS \"Result data type\","
-                    + " pg_catalog.pg_get_function_arguments(p.oid) AS \"Argument data types\","
-                    + " CASE p.prokind WHEN 'a' THEN 'agg' WHEN 'w' THEN 'window'"
-                    + " WHEN 'p' THEN 'proc' ELSE 'func' END AS \"Type\""
-                    + " FROM pg_catalog.pg_proc p"
-                    + " LEFT JOIN pg_catalog.pg_namespace n ON n.oid = p.pronamespace WHERE true"
-                    + (system || pattern != null ? "" : NOT_SYSTEM)
-                    + NamePattern.parse(pattern)
-                        .conditions(
-                            "n.nspname", "p.proname", visible("pg_function_is_visible", "p.oid"))
-                    + " ORDER BY 1, 2, 4")
-            .titled("List of functions"));
-  }
-
   private void types(@Nullable String pattern, boolean system) throws SQLException {
     catalog.print(
         catalog
@@ -312,9 +296,11 @@ public final class DescribeCommands {
   private void view(String name) throws SQLException, ShellException {
     ResultTable found =
         catalog.query(
-            "SELECT pg_catalog.pg_get_viewdef(o.oid) FROM pg_catalog.pg_class o WHERE true"
-                + NamePattern.parse(name.replaceFirst(".*\\.", ""))
-                    .conditions("", "o.relname", "o.relkind IN ('v','m')"));
+            "SELECT pg_catalog.pg_get_viewdef(o.oid) FROM pg_catalog.pg_class o"
+                + " JOIN pg_catalog.pg_namespace n ON n.oid = o.relnamespace"
+                + " WHERE o.relkind IN ('v','m')"
+                + NamePattern.parse(name)
+                    .conditions("n.nspname", "o.relname", visible("pg_table_is_visible", "o.oid")));
     if (found.rows().isEmpty()) {
       throw new ShellException("view \"" + name + "\" does not exist");
     }

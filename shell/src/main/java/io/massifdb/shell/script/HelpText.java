@@ -30,7 +30,8 @@ public final class HelpText {
         \\dt \\di \\dv \\dm \\ds     tables, indexes, views, materialized views, sequences
         \\dn \\du \\df \\dT \\dp     schemas, roles, functions, types, privileges
         \\l  \\sv VIEW  \\sf FUNC  databases, text of a view or function
-        \\dx                    extensions
+        \\da \\do \\dO \\dF         aggregates, operators, collations, text search configurations
+        \\dP \\dx                partitioned tables, extensions
         \\nodes  \\ranges [TABLE] nodes of the cluster, ranges of a table
 
       Format

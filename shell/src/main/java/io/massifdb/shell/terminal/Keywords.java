@@ -35,8 +35,9 @@ final class Keywords {
                    + " \\dt \\dt+ \\dT \\du \\dv \\e \\echo \\elif \\else \\encoding \\endif"
                    + " \\errverbose \\f \\g \\gexec \\gset \\gx \\h \\H \\i \\if \\ir \\l \\nodes"
                    + " \\o \\p \\plan \\pset \\q \\qecho \\r"
-                   + " \\cd \\connect \\dx \\getenv \\password \\prompt \\s \\setenv \\w \\z"
-                   + " \\ranges \\set \\sf \\sv \\t \\timing \\unset \\warn \\watch \\x")
+                   + " \\cd \\connect \\da \\dF \\do \\dO \\dP \\dx \\getenv \\password \\prompt"
+                   + " \\s \\setenv \\w \\z \\ranges \\set \\sf \\sv \\t \\timing \\unset \\warn"
+                   + " \\watch \\x")
                   .split(" ")));
 
   private Keywords() {}
