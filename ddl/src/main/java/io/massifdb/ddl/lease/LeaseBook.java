@@ -237,7 +237,10 @@ public final class LeaseBook {
       }
       for (long table : tables) {
         Fence fence = fences.get(table);
-        if (fence != null && fence.owner() != lease && !lease.touched().contains(table)) {
+        if (fence != null
+            && fence.owner() != lease
+            && !lease.touched().contains(table)
+            && !isInside(lease, fence)) {
           return new Touch.Fenced(table, fence.nonce(), changed);
         }
       }
@@ -248,6 +251,28 @@ public final class LeaseBook {
       }
       lease.touched().addAll(tables);
       return new Touch.Done();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Whether the transaction uses another table of the fence. The change waits for its end anyway,
+   * so keeping it out would only make the two wait for each other.
+   */
+  private boolean isInside(CatalogLease lease, Fence fence) {
+    return lease.touched().stream()
+        .map(fences::get)
+        .anyMatch(it -> it != null && it.nonce() == fence.nonce());
+  }
+
+  /** Whether another's change waits for the end of the transaction. */
+  public boolean holdsUpChange(CatalogLease lease) {
+    lock.lock();
+    try {
+      return lease.touched().stream()
+          .map(fences::get)
+          .anyMatch(it -> it != null && it.owner() != lease);
     } finally {
       lock.unlock();
     }
@@ -338,7 +363,7 @@ public final class LeaseBook {
 
   // ---- fences
 
-  /** Nobody but the owner begins to use the table from now on. */
+  /** Nobody but the owner, and who is inside the fence, begins to use the table from now on. */
   public void fence(long tableId, Fence fence) {
     lock.lock();
     try {

@@ -40,6 +40,12 @@ final class TableFences {
    */
   private static final Duration YOUNGER_WAIT = Duration.ofSeconds(5);
 
+  /**
+   * How long a transaction waits outside one fence while another waits for it. Most likely the two
+   * belong to one change, and its lease runs out in any case.
+   */
+  private static final Duration HOLDER_WAIT = Duration.ofSeconds(1);
+
   private final TransactionCoordinator transactions;
   private final FenceEntries fences;
   private final Clock clock;
@@ -95,8 +101,9 @@ final class TableFences {
           && fenced.tableId() == table) {
         var _ = waits.await(fenced.change(), Waits.SLICE);
         cancelled.run();
-        if (clock.monotonicNanos() - started >= YOUNGER_WAIT.toNanos()
-            && book.hasFenceAfter(lease, fenced.nonce())) {
+        long waited = clock.monotonicNanos() - started;
+        if ((waited >= YOUNGER_WAIT.toNanos() && book.hasFenceAfter(lease, fenced.nonce()))
+            || (waited >= HOLDER_WAIT.toNanos() && book.holdsUpChange(lease))) {
           throw new StaleCatalogException("a table is being changed by another transaction", table);
         }
         if (clock.monotonicNanos() - lastLook >= Waits.PATIENCE.toNanos()) {

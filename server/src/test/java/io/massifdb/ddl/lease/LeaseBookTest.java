@@ -129,6 +129,20 @@ class LeaseBookTest {
   }
 
   @Test
+  void whomAFenceWaitsForMayUseAllItsTables() {
+    CatalogLease user = lease();
+    book.touch(user, TABLES);
+    assertThat(book.holdsUpChange(user)).isFalse();
+    book.fence(TABLE, new Fence(7, null));
+    book.fence(OTHER, new Fence(8, null));
+    assertThat(book.holdsUpChange(user)).isTrue();
+    assertThat(book.touch(user, Set.of(OTHER))).isInstanceOf(Touch.Fenced.class);
+    book.fence(OTHER, new Fence(7, null));
+    assertThat(book.touch(lease(), Set.of(OTHER))).isInstanceOf(Touch.Fenced.class);
+    assertThat(book.touch(user, Set.of(OTHER))).isInstanceOf(Touch.Done.class);
+  }
+
+  @Test
   void aTableThatChangedMeanwhileIsRefusedToAnOlderVersion() {
     CatalogLease old = lease();
     CatalogLease user = lease();

@@ -95,6 +95,55 @@ class ConcurrentDdlTest {
     sql(one, "COMMIT");
   }
 
+  @Test
+  @Timeout(60)
+  void readCommittedPlansAStatementAgainThatWaitedForANewPartition() throws Exception {
+    sql(
+        one,
+        "CREATE TABLE d#(k int) PARTITION BY LIST (k); BEGIN ISOLATION LEVEL READ COMMITTED; SELECT"
+            + " 1");
+    sql(two, "BEGIN; CREATE TABLE a# PARTITION OF d# FOR VALUES IN (1)");
+    FutureTask<List<String>> waiting =
+        new FutureTask<>(() -> ask(one, "INSERT INTO d# VALUES (1) RETURNING k"));
+    Thread.ofVirtual().start(waiting);
+    try {
+      awaitWaiter();
+      sql(two, "COMMIT");
+      assertThat(waiting.get()).containsExactly("1");
+    } finally {
+      sql(one, "COMMIT");
+    }
+    assertThat(ask(two, "TABLE a#")).containsExactly("1");
+  }
+
+  @Test
+  @Timeout(60)
+  void aTransactionThatAChangeWaitsForGoesOnToItsOtherTables() throws Exception {
+    sql(one, "CREATE TABLE a#(i int); CREATE TABLE b#(i int); BEGIN; INSERT INTO a# VALUES (1)");
+    FutureTask<Void> change =
+        new FutureTask<>(() -> {
+          sql(two, "TRUNCATE a#, b#");
+          return null;
+        });
+    Thread.ofVirtual().start(change);
+    try {
+      awaitWaiter();
+      sql(one, "INSERT INTO b# VALUES (1)");
+    } finally {
+      sql(one, "COMMIT");
+    }
+    change.get();
+    assertThat(ask(one, "TABLE a# UNION ALL TABLE b#")).isEmpty();
+  }
+
+  private static void awaitWaiter() throws SQLException, InterruptedException {
+    try (Connection watcher = CLUSTER.connect(2)) {
+      while (rows(watcher, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
+        Thread.sleep(10);
+      }
+    }
+  }
+
   @RepeatedTest(5)
   @Timeout(60)
   void aTableAndItsPartitionsAreChangedAtOnce() throws Exception {

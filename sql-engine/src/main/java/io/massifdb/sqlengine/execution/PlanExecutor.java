@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,6 +162,28 @@ public final class PlanExecutor {
       case PhysicalPlan.Delete _ -> "DELETE";
       default -> "SELECT FOR UPDATE";
     };
+  }
+
+  /**
+   * The plan to run, once the user's rights are checked. At READ COMMITTED, a statement that has
+   * waited for a change of its tables is planned again.
+   */
+  public PlannedStatement admit(PlannedStatement first, Supplier<PlannedStatement> planner) {
+    for (PlannedStatement plan = first; ; plan = planner.get()) {
+      requireRights(plan);
+      try {
+        if (transaction.followsCatalog()) {
+          transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
+        }
+        return plan;
+      } catch (StaleCatalogException e) {
+        long version = transaction.catalog().version();
+        transaction.statementBegins();
+        if (transaction.catalog().version() == version) {
+          throw e;
+        }
+      }
+    }
   }
 
   public ResultCursor open(PlannedStatement plan, EvaluationContext evaluation) {

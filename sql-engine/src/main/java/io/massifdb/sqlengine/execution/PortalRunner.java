@@ -22,6 +22,7 @@ import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +58,8 @@ public final class PortalRunner {
   public void run(Portal portal, ParsedStatement parsed, int maxRows) {
     executor.statement().executes(parsed.sql());
     opener.begin(parsed);
-    runPlanned(portal, executor.plans().of(portal.statement(), parsed), maxRows, false);
+    Supplier<PlannedStatement> planner = () -> executor.plans().of(portal.statement(), parsed);
+    runPlanned(portal, executor.admit(planner.get(), planner), maxRows, false);
   }
 
   /** Runs a plan of a simple query to its end, and describes its rows. */
@@ -65,14 +67,18 @@ public final class PortalRunner {
       PreparedStatement statement, PlannedStatement plan, List<? extends @Nullable Object> values) {
     Portal portal = new Portal(statement, new ArrayList<>(values), new short[0]);
     try {
-      runPlanned(portal, plan, 0, true);
+      runPlanned(
+          portal,
+          executor.admit(plan, () -> executor.plans().of(statement.sql(), List.of())),
+          0,
+          true);
     } finally {
       portal.close();
     }
   }
 
   private void runPlanned(Portal portal, PlannedStatement plan, int maxRows, boolean describeRows) {
-    executor.requireRights(plan);
+
     executor.requireWritable(plan);
     executor.statement().runs(plan.plan());
     if (plan.readOnly() && attempts.isAlone()) {

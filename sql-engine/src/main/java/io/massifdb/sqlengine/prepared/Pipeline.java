@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,9 @@ final class Pipeline {
       transaction.ensure();
       // Plans are not cached after DDL: planning twice would cost more than round trips save.
       if (!transaction.hasOwnSchemaChanges() && !transaction.readsPast()) {
-        PlannedStatement plan = executor.plans().of(portal.statement(), parsed);
+        Supplier<PlannedStatement> planner = () -> executor.plans().of(portal.statement(), parsed);
+        PlannedStatement plan =
+            transaction.followsCatalog() ? executor.admit(planner.get(), planner) : planner.get();
         if (mayBePostponed(plan.plan())) {
           inserts.add(portal, plan, begins);
           return;

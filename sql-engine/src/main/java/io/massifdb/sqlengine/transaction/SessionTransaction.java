@@ -452,6 +452,11 @@ public final class SessionTransaction {
     }
   }
 
+  /** Whether a statement that has done nothing yet should begin anew if its tables change. */
+  public boolean followsCatalog() {
+    return isolation == IsolationLevel.READ_COMMITTED && !nested && !canRestart();
+  }
+
   private void advance(CatalogSnapshot newest) {
     CatalogLease held = heldLease();
     if (newest.version() > held.snapshot().version() && held.advance(newest) && draft != null) {
