@@ -171,7 +171,7 @@ public final class OperatorFactory {
           new LockPartitionRowsOperator(lock, create(lock.input()), context.data(), scope);
       case PhysicalPlan.Append append -> new AppendOperator(append, this::create, scope);
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
-      case SystemTableScan scan -> new SystemTableOperator(scan, context);
+      case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
       case Values values -> new ValuesOperator(values, scope);
       case Compute compute when RowByRowOperator.isNeededFor(compute) ->

@@ -231,7 +231,12 @@ public final class Leaves {
           new OutputColumn(table.columns().get(column).name(), table.columns().get(column).type()));
     }
     PhysicalPlan plan =
-        new SystemTableScan(columns, table.schema(), table.name(), List.copyOf(needed));
+        new SystemTableScan(
+            columns,
+            table.schema(),
+            table.name(),
+            List.copyOf(needed),
+            RelationOids.of(table, conditions));
     return RelTranslator.filtered(new Piece(plan, positions, 100), conditions);
   }
 

@@ -10,7 +10,9 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -24,6 +26,7 @@ import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +34,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The database of a [SystemContext] as PostgreSQL's catalog would describe it: schemas, relations
-/// and owners by oid, system tables among them. The relations are gathered when first asked for,
-/// and then kept; confined to one statement.
+/// and owners by oid, system tables among them. What the catalog cannot look up is gathered when
+/// first asked for, and then kept; confined to one statement.
 public final class DatabaseView {
   public static final long BOOTSTRAP_ROLE = 10;
   static final String BOOTSTRAP_NAME = "postgres";
@@ -50,11 +53,12 @@ public final class DatabaseView {
           new SchemaView(
               SystemSchemas.MASSIF_INTERNAL_OID, SystemSchemas.MASSIF_INTERNAL, BOOTSTRAP_NAME));
 
-  private static final List<RelationView> SYSTEM_RELATIONS = systemRelations();
+  private static final Map<Long, RelationView> SYSTEM_RELATIONS = systemRelations();
 
   private final SystemContext context;
   private final Map<Long, RelationView> byOid = new LinkedHashMap<>();
-  private final Map<String, List<RelationView>> byName = new LinkedHashMap<>();
+  private final Map<Long, ConstraintView> constraints = new HashMap<>();
+  private final Map<Long, TableDescriptor> byTrigger = new HashMap<>();
 
   public DatabaseView(SystemContext context) {
     this.context = context;
@@ -108,10 +112,15 @@ public final class DatabaseView {
   }
 
   public String schemaName(long oid) {
-    return schemas().stream()
+    return SYSTEM_SCHEMAS.stream()
         .filter(schema -> schema.oid() == oid)
         .map(SchemaView::name)
         .findFirst()
+        .or(() ->
+            catalog()
+                .schema(oid)
+                .filter(it -> it.databaseId() == context.databaseId())
+                .map(SchemaDescriptor::name))
         .orElse("");
   }
 
@@ -198,32 +207,41 @@ public final class DatabaseView {
   /// Everything that `pg_class` lists.
   public Collection<RelationView> relations() {
     if (byOid.isEmpty()) {
-      SYSTEM_RELATIONS.forEach(this::gather);
+      byOid.putAll(SYSTEM_RELATIONS);
       for (TableDescriptor table : tables()) {
         gather(view(table));
         indexes(table).forEach(index -> gather(view(index)));
       }
       sequences().forEach(sequence -> gather(view(sequence)));
-      types().forEach(this::gatherIfComposite);
+      types().forEach(type -> view(type).ifPresent(this::gather));
     }
     return byOid.values();
   }
 
   private void gather(RelationView relation) {
     byOid.put(relation.oid(), relation);
-    byName.computeIfAbsent(relation.name(), _ -> new ArrayList<>()).add(relation);
   }
 
-  private void gatherIfComposite(TypeDescriptor type) {
+  /// Empty for what `pg_class` does not list.
+  private Optional<RelationView> listed(Relation relation) {
+    return switch (relation) {
+      case TableDescriptor table -> Optional.of(view(table));
+      case SequenceDescriptor sequence -> Optional.of(view(sequence));
+      case TypeDescriptor type -> view(type);
+      case RoutineDescriptor _ -> Optional.empty();
+    };
+  }
+
+  private Optional<RelationView> view(TypeDescriptor type) {
     RowType row = type.type().row();
     if (row == null || type.isDomain()) {
-      return;
+      return Optional.empty();
     }
     List<Attribute> fields = new ArrayList<>();
     row.fields()
         .forEach(field ->
             fields.add(new Attribute(fields.size() + 1, field.name(), field.type(), false)));
-    gather(
+    return Optional.of(
         new RelationView(
             type.id(),
             type.schemaId(),
@@ -236,23 +254,54 @@ public final class DatabaseView {
             null));
   }
 
-  private List<RelationView> named(String name) {
-    relations();
-    return byName.getOrDefault(name, List.of());
-  }
-
   /// The tables and views, system ones included.
   public List<RelationView> tablesAndViews() {
     return relations().stream().filter(RelationView::hasColumnsOfItsOwn).toList();
   }
 
   public Optional<RelationView> relation(long oid) {
-    relations();
-    return Optional.ofNullable(byOid.get(oid));
+    Relation stored = byOid.isEmpty() ? catalog().relation(oid).orElse(null) : null;
+    if (stored != null && stored.databaseId() == context.databaseId()) {
+      return listed(stored);
+    }
+    if (!SYSTEM_RELATIONS.containsKey(oid)) {
+      relations();
+    }
+    return Optional.ofNullable(byOid.getOrDefault(oid, SYSTEM_RELATIONS.get(oid)));
+  }
+
+  public Optional<ConstraintView> constraint(long oid) {
+    if (constraints.isEmpty()) {
+      for (TableDescriptor table : tables()) {
+        ConstraintView.of(table).forEach(it -> constraints.putIfAbsent(it.oid(), it));
+      }
+    }
+    return Optional.ofNullable(constraints.get(oid));
+  }
+
+  public Optional<TableDescriptor> tableOfTrigger(long oid) {
+    if (byTrigger.isEmpty()) {
+      for (TableDescriptor table : tables()) {
+        table.triggers().list().forEach(it -> byTrigger.put(it.oid(), table));
+      }
+    }
+    return Optional.ofNullable(byTrigger.get(oid));
   }
 
   public Optional<RelationView> relation(String schema, String name) {
-    return named(name).stream().filter(relation -> relation.schema().equals(schema)).findFirst();
+    return SystemTables.standard()
+        .find(schema, name)
+        .map(it -> SYSTEM_RELATIONS.get((long) it.oid()))
+        .or(() -> catalog().relation(context.databaseId(), schema, name).flatMap(this::listed))
+        .or(() -> catalog().schema(context.databaseId(), schema).flatMap(it -> index(it, name)));
+  }
+
+  private Optional<RelationView> index(SchemaDescriptor schema, String name) {
+    return catalog().tableOfIndex(schema.id(), name).stream()
+        .flatMap(table -> indexes(table).stream())
+        .filter(it -> it.index().name().equals(name))
+        .findFirst()
+        .map(this::view);
   }
 
   /// The relation that this name means without a schema, by the search path.
@@ -281,8 +330,12 @@ public final class DatabaseView {
     return CatalogNames.withImplicit(context.searchPath());
   }
 
-  private static List<RelationView> systemRelations() {
-    return SystemTables.standard().all().stream().map(DatabaseView::systemRelation).toList();
+  private static Map<Long, RelationView> systemRelations() {
+    Map<Long, RelationView> all = new LinkedHashMap<>();
+    SystemTables.standard()
+        .all()
+        .forEach(table -> all.put((long) table.oid(), systemRelation(table)));
+    return all;
   }
 
   private static RelationView systemRelation(SystemTable table) {

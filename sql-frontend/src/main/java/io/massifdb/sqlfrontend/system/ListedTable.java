@@ -55,10 +55,17 @@ public abstract class ListedTable implements SystemTable {
 
   @Override
   public final List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
-    RowSet rows = new RowSet(name(), columns(), ordinals);
-    DatabaseView database = new DatabaseView(context);
-    fill(rows, database);
+    return filled(new RowSet(name(), columns(), ordinals, null), context);
+  }
 
+  @Override
+  public final List<List<@Nullable Object>> rowsOf(
+      long relation, SystemContext context, List<Integer> ordinals) {
+    return filled(new RowSet(name(), columns(), ordinals, relation), context);
+  }
+
+  private List<List<@Nullable Object>> filled(RowSet rows, SystemContext context) {
+    fill(rows, new DatabaseView(context));
     return rows.rows();
   }
 

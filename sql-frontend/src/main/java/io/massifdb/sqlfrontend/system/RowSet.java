@@ -1,9 +1,11 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 public final class RowSet {
   private final String table;
   private final List<Integer> wanted;
+  private final @Nullable Long relation;
   private final Map<String, Integer> ordinals = new LinkedHashMap<>();
   private final @Nullable Object[] blank;
   private final List<List<@Nullable Object>> rows = new ArrayList<>();
 
-  RowSet(String table, List<SystemColumn> columns, List<Integer> wanted) {
+  /// @param relation the only one whose rows are wanted; null for all
+  RowSet(String table, List<SystemColumn> columns, List<Integer> wanted, @Nullable Long relation) {
+    this.relation = relation;
     this.wanted = wanted;
     this.table = table;
     this.blank = new @Nullable Object[columns.size()];
@@ -40,6 +45,16 @@ public final class RowSet {
   /// Whether anybody will read the column.
   public boolean isWanted(String column) {
     return wanted.contains(ordinals.get(column));
+  }
+
+  /// Those whose rows anybody will read ([SystemTable#relationColumn]).
+  public Collection<RelationView> wantedRelations(DatabaseView database) {
+    return relation == null ? database.relations() : database.relation(relation).stream().toList();
+  }
+
+  /// The same for the tables and views of users.
+  public List<TableDescriptor> wantedTables(DatabaseView database) {
+    return relation == null ? database.tables() : database.table(relation).stream().toList();
   }
 
   /// Starts a row. It is finished when the next one starts.

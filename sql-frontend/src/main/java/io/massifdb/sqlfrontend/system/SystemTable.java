@@ -24,6 +24,18 @@ public interface SystemTable {
     return rows(context);
   }
 
+  /// The column with the oid of the relation that a row is about, if [#rowsOf] can use it.
+  default @Nullable String relationColumn() {
+    return null;
+  }
+
+  /// The same for a caller that needs only the rows with this oid in the [#relationColumn]. Tools
+  /// ask so for each table in turn.
+  default List<List<@Nullable Object>> rowsOf(
+      long relation, SystemContext context, List<Integer> ordinals) {
+    return rows(context, ordinals);
+  }
+
   /// Whether a name without schema means a user's relation on the search path rather than this one.
   /// So it is for those that releases add to `pg_catalog`, which must not hide existing tables.
   default boolean yields() {

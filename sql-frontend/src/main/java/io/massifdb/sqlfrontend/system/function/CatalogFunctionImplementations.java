@@ -23,7 +23,6 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlfrontend.system.AclItems;
-import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.DomainConstraint;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
@@ -275,7 +274,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   private @Nullable String constraintDefinition(long oid, boolean pretty) {
-    return constraint(oid)
+    return database
+        .constraint(oid)
         .map(found -> definitions.constraint(found, pretty))
         .or(() ->
             DomainConstraint.of(database).stream()
@@ -299,17 +299,6 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .table(oid)
         .filter(it -> RowSecurity.restricts(it, database.context().rights()))
         .isPresent();
-  }
-
-  private Optional<ConstraintView> constraint(long oid) {
-    for (TableDescriptor table : database.tables()) {
-      for (ConstraintView constraint : ConstraintView.of(table)) {
-        if (constraint.oid() == oid) {
-          return Optional.of(constraint);
-        }
-      }
-    }
-    return Optional.empty();
   }
 
   private @Nullable String viewDefinition(List<@Nullable Object> arguments) {

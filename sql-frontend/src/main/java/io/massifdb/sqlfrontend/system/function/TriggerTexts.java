@@ -36,14 +36,13 @@ public record TriggerTexts(DatabaseView database, TableDescriptor table, Trigger
   }
 
   private static Optional<TriggerTexts> find(DatabaseView database, long oid) {
-    for (TableDescriptor table : database.tables()) {
-      for (Trigger trigger : table.triggers().list()) {
-        if (trigger.oid() == oid) {
-          return Optional.of(new TriggerTexts(database, table, trigger));
-        }
-      }
-    }
-    return Optional.empty();
+    return database
+        .tableOfTrigger(oid)
+        .flatMap(table ->
+            table.triggers().list().stream()
+                .filter(it -> it.oid() == oid)
+                .findFirst()
+                .map(it -> new TriggerTexts(database, table, it)));
   }
 
   private String definition(boolean pretty) {

@@ -18,8 +18,13 @@ public final class PgAttrdef extends ListedTable {
   }
 
   @Override
+  public String relationColumn() {
+    return "adrelid";
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (RelationView relation : database.relations()) {
+    for (RelationView relation : rows.wantedRelations(database)) {
       for (Attribute attribute : relation.attributes()) {
         Definition value = attribute.value();
         if (value != null) {

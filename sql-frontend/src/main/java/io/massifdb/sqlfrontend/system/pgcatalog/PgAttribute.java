@@ -20,8 +20,13 @@ public final class PgAttribute extends ListedTable {
   }
 
   @Override
+  public String relationColumn() {
+    return "attrelid";
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (RelationView relation : database.relations()) {
+    for (RelationView relation : rows.wantedRelations(database)) {
       int next = 1;
       for (Attribute attribute : relation.attributes()) {
         for (; next < attribute.number(); next++) {

@@ -44,8 +44,13 @@ public final class PgClass extends ListedTable {
   }
 
   @Override
+  public String relationColumn() {
+    return "oid";
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (RelationView relation : database.relations()) {
+    for (RelationView relation : rows.wantedRelations(database)) {
       double tuples = rowCount(relation, database);
       IndexDescriptor index = relation.index();
       RowSet.Row row =

@@ -28,8 +28,13 @@ public final class PgConstraint extends ListedTable {
   }
 
   @Override
+  public String relationColumn() {
+    return "conrelid";
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       PgTrigger.addConstraints(rows, table);
       for (ConstraintView constraint : ConstraintView.of(table)) {
         add(rows, constraint, database);

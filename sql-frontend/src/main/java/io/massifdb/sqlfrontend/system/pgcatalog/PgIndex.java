@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -26,9 +27,14 @@ public final class PgIndex extends ListedTable {
   }
 
   @Override
+  public String relationColumn() {
+    return "indrelid";
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TableIndex found : database.indexes()) {
-      add(rows, found, database);
+    for (TableDescriptor table : rows.wantedTables(database)) {
+      DatabaseView.indexes(table).forEach(index -> add(rows, index, database));
     }
   }
 

@@ -20,8 +20,13 @@ public final class PgPolicy extends ListedTable {
   }
 
   @Override
+  public String relationColumn() {
+    return "polrelid";
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       for (Policy policy : table.properties().security().policies()) {
         RowSet.Row row =
             rows.add()

@@ -24,8 +24,13 @@ public final class PgTrigger extends ListedTable {
   }
 
   @Override
+  public String relationColumn() {
+    return "tgrelid";
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       TableDescriptor parent = PartitionTree.parent(database.catalog(), table);
       table.triggers().list().forEach(trigger -> add(rows, table, trigger, parent));
     }
