@@ -1,6 +1,7 @@
 package io.massifdb.planner;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
@@ -11,6 +12,7 @@ import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.metadata.Metadata;
 import io.massifdb.planner.phase.Phases;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.translate.ConstantFolder;
 import io.massifdb.planner.translate.Leaves;
@@ -20,6 +22,7 @@ import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -39,6 +42,7 @@ public final class QueryPlanner {
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
   private final Consumer<String> trace;
+  private final Map<Long, PartitionedKey> partitionedKeys = new HashMap<>();
 
   QueryPlanner(
       CatalogSnapshot catalog,
@@ -97,6 +101,12 @@ public final class QueryPlanner {
 
   public RexTranslator rex() {
     return rex;
+  }
+
+  /// Shared, since each partition of a referring table asks for it.
+  public PartitionedKey partitionedKey(TableDescriptor table, IndexDescriptor index) {
+    return partitionedKeys.computeIfAbsent(
+        index.oid(), _ -> new PartitionedKey(catalog, table, index));
   }
 
   public TableLayout layout(TableDescriptor table) {

@@ -78,7 +78,7 @@ public final class DmlPlanner {
         row,
         checks(statement.table(), table, statement.newRow()),
         generated(statement.table(), table, statement.newRow()),
-        References.checks(statement.table(), table, queries.catalog(), null),
+        References.checks(statement.table(), table, queries, null),
         updates(statement.onConflict())
             ? References.referenced(statement.table(), table, queries.catalog(), null)
             : List.of(),
@@ -115,7 +115,7 @@ public final class DmlPlanner {
         row,
         checks(statement.table(), table, statement.newRow()),
         generated(statement.table(), table, statement.newRow()),
-        References.checks(statement.table(), table, queries.catalog(), changed),
+        References.checks(statement.table(), table, queries, changed),
         References.referenced(statement.table(), table, queries.catalog(), changed),
         returning.expressions(),
         duties);

@@ -104,7 +104,7 @@ final class LeafWrites {
             shifted(fromParent, row.size()),
             checks(whole.checks()),
             plans.generated(table, layout, newRow),
-            References.checks(table, layout, queries.catalog(), changed),
+            References.checks(table, layout, queries, changed),
             References.referenced(table, layout, queries.catalog(), changed),
             concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),
             duties.only(it -> it.time() == Trigger.Time.AFTER));
@@ -164,7 +164,7 @@ final class LeafWrites {
         fromParent,
         checks,
         plans.generated(table, layout, newRow),
-        References.checks(table, layout, queries.catalog(), null),
+        References.checks(table, layout, queries, null),
         updates ? References.referenced(table, layout, queries.catalog(), null) : List.of(),
         conflict == null ? null : conflict(conflict),
         conflict == null ? toParent : concat(toParent, replaced()),

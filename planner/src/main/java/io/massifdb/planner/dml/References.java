@@ -11,7 +11,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.plan.PartitionedKey;
+import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
 import java.util.ArrayList;
@@ -30,18 +30,19 @@ final class References {
   static List<ReferenceCheck> checks(
       TableDescriptor table,
       TableLayout layout,
-      CatalogSnapshot catalog,
+      QueryPlanner queries,
       @Nullable List<Integer> changed) {
     if (table.triggers().foreignKeysDisabled()) {
       return List.of();
     }
+    CatalogSnapshot catalog = queries.catalog();
     List<ReferenceCheck> checks = new ArrayList<>();
     for (ForeignKey key : PartitionTree.foreignKeys(catalog, table)) {
       if (changed == null || key.columnIds().stream().anyMatch(changed::contains)) {
         // A referenced table that is gone takes its constraints with it.
         catalog
             .table(key.referencedTableId())
-            .flatMap(parent -> check(key, layout, parent, catalog))
+            .flatMap(parent -> check(key, layout, parent, queries))
             .ifPresent(checks::add);
       }
     }
@@ -49,7 +50,7 @@ final class References {
   }
 
   private static Optional<ReferenceCheck> check(
-      ForeignKey key, TableLayout layout, TableDescriptor parent, CatalogSnapshot catalog) {
+      ForeignKey key, TableLayout layout, TableDescriptor parent, QueryPlanner queries) {
     return keyOf(parent, key)
         .map(index -> {
           IndexLayout target = TableLayout.of(parent, "").index(index.id());
@@ -73,7 +74,7 @@ final class References {
               target,
               parent.name(),
               key.referencedColumnIds().stream().map(id -> parent.column(id).name()).toList(),
-              parent.isPartitioned() ? new PartitionedKey(catalog, parent, index) : null);
+              parent.isPartitioned() ? queries.partitionedKey(parent, index) : null);
         });
   }
 

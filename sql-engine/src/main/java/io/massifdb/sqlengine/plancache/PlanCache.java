@@ -13,12 +13,13 @@ import io.massifdb.sqlengine.metrics.Metrics;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plans of a node, shared by its sessions and bounded by the length of their texts. A plan is
- * used under the catalog version that it was made for, and under later ones in which everything
- * that it asked the catalog for is unchanged.
+ * The plans of a node, shared by its sessions and bounded by the length of their texts and the
+ * number of their tables. A plan is used under the catalog version that it was made for, and under
+ * later ones in which everything that it asked the catalog for is unchanged.
  *
  * <p>Beside the plans of whole texts stand those of <b>shapes</b>: statements without their
  * constants. A shape is learnt in two steps, so that a statement that comes once costs nothing: the
@@ -33,8 +34,12 @@ public final class PlanCache {
   /** A plan takes some fifty times the room of its text, and never less than this. */
   private static final int WEIGHT_MIN = 512;
 
-  private final Cache<Key, PlannedStatement> plans = cache();
-  private final Cache<Key, Shape> shapes = cache();
+  /** A short text may stand for a plan of each of a thousand partitions. */
+  private static final int WEIGHT_PER_TABLE = 256;
+
+  private final Cache<Key, PlannedStatement> plans = cache(PlanCache::furtherTables);
+  private final Cache<Key, Shape> shapes =
+      cache(shape -> shape instanceof Shape.Known(var plan) ? furtherTables(plan) : 0);
   private final ReadProfiles readProfiles = new ReadProfiles();
   private final Metrics metrics;
 
@@ -42,8 +47,16 @@ public final class PlanCache {
     this.metrics = metrics;
   }
 
-  private static <V> Cache<Key, V> cache() {
-    Weigher<Key, V> weigher = (key, _) -> WEIGHT_MIN + 16 * key.sql().length();
+  private static int furtherTables(PlannedStatement plan) {
+    return Math.max(0, plan.tables().size() - 1);
+  }
+
+  private static <V> Cache<Key, V> cache(ToIntFunction<V> furtherTables) {
+    Weigher<Key, V> weigher =
+        (key, value) ->
+            WEIGHT_MIN
+                + 16 * key.sql().length()
+                + WEIGHT_PER_TABLE * furtherTables.applyAsInt(value);
     return Caffeine.newBuilder()
         .maximumWeight(WEIGHT_MAX)
         .weigher(weigher)
