@@ -7,6 +7,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.join.LookupPaths;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.IntegerBounds;
 import io.massifdb.planner.plan.Pruning;
 import io.massifdb.planner.plan.TimeBounds;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class KeyFacts {
       if (fact != null) {
         int key = fact.column() - FIRST_KEY;
         if (key >= 0
-            && Each.all(valueTypes(fact.span()), it -> hasDatumsOf(it, keys.get(key).type()))) {
+            && Each.all(valueTypes(fact.span()), it -> mayPrune(it, keys.get(key).type()))) {
           facts.add(new Pruning.Fact(key, fact.span()));
         }
       } else if (conjunct instanceof Expression.Or or) {
@@ -119,6 +120,10 @@ public final class KeyFacts {
               .toList();
       case ColumnSpan.Null _, ColumnSpan.Each _ -> List.of();
     };
+  }
+
+  private static boolean mayPrune(SqlType value, SqlType key) {
+    return hasDatumsOf(value, key) || IntegerBounds.converts(value, key);
   }
 
   private static boolean hasDatumsOf(SqlType value, SqlType key) {

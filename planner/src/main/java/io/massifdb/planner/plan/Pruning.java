@@ -7,6 +7,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.Numeric;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -28,8 +29,8 @@ public record Pruning(
   private static final int COMBINATIONS_MAX = 10_000;
 
   /// @param key the place of a column in the key
-  /// @param span its values have datums of the column's kind, or are bounds as [TimeBounds] takes
-  ///   them
+  /// @param span its values have datums of the column's kind, or are bounds as [TimeBounds] and
+  ///   [IntegerBounds] take them
   public record Fact(int key, ColumnSpan span) {}
 
   /// Gives the value of an expression, or null when it is not known yet.
@@ -79,7 +80,7 @@ public record Pruning(
     List<List<@Nullable Object>> prefixes = List.of(new ArrayList<>());
     int key = 0;
     for (; key < scheme.types().size(); key++) {
-      List<@Nullable Object> points = points(key, values, facts);
+      List<@Nullable Object> points = points(key, scheme.types().get(key), values, facts);
       if (points == null
           || (key > 0 && (long) points.size() * prefixes.size() > COMBINATIONS_MAX)) {
         break;
@@ -116,10 +117,11 @@ public record Pruning(
   }
 
   /// The fewest values that a fact leaves to a column; null when none lists them.
-  private static @Nullable List<@Nullable Object> points(int key, Values values, List<Fact> facts) {
+  private static @Nullable List<@Nullable Object> points(
+      int key, SqlType type, Values values, List<Fact> facts) {
     List<@Nullable Object> fewest = null;
     for (Fact fact : facts) {
-      List<@Nullable Object> points = fact.key == key ? points(fact.span, values) : null;
+      List<@Nullable Object> points = fact.key == key ? points(fact.span, type, values) : null;
       if (points != null && (fewest == null || points.size() < fewest.size())) {
         fewest = points;
       }
@@ -127,7 +129,8 @@ public record Pruning(
     return fewest;
   }
 
-  private static @Nullable List<@Nullable Object> points(ColumnSpan span, Values values) {
+  private static @Nullable List<@Nullable Object> points(
+      ColumnSpan span, SqlType key, Values values) {
     List<Expression> listed =
         switch (span) {
           case ColumnSpan.Points points -> points.values();
@@ -148,6 +151,10 @@ public record Pruning(
       } else {
         points.add(constant.value());
       }
+    }
+    if (key.kind().isInteger()) {
+      points.replaceAll(
+          it -> it instanceof Numeric number ? IntegerBounds.beyond(number, false) : it);
     }
     points.removeIf(Objects::isNull);
     return points;
@@ -198,6 +205,9 @@ public record Pruning(
     Expression.Constant constant = bound == null ? null : values.of(bound);
     if (constant == null) {
       return null;
+    }
+    if (constant.value() instanceof Numeric number && key.kind().isInteger()) {
+      return IntegerBounds.beyond(number, upper);
     }
     return constant.value() instanceof Long micros && TimeBounds.converts(constant.type(), key)
         ? TimeBounds.beyond(micros, key, upper)
