@@ -142,3 +142,47 @@ ALTER TABLE ONLY only_whole DROP CONSTRAINT only_whole_id_n_key;
 ALTER TABLE ONLY only_whole DROP CONSTRAINT only_whole_id_fkey;
 INSERT INTO only_part VALUES (1, 1), (1, 1);
 SELECT count(*) FROM pg_indexes WHERE tablename IN ('only_whole', 'only_part');
+-- A check spares ATTACH its scan only if it leaves no room outside the bound, not even for NULL.
+CREATE TABLE proved (k int) PARTITION BY RANGE (k);
+CREATE TABLE candidate (k int CONSTRAINT near CHECK (k >= 0 AND k <= 10));
+INSERT INTO candidate VALUES (NULL);
+ALTER TABLE proved ATTACH PARTITION candidate FOR VALUES FROM (0) TO (20);
+UPDATE candidate SET k = 10;
+ALTER TABLE candidate ALTER k SET NOT NULL, ADD CHECK (k IN (1, NULL)), ADD CHECK (k < 5) NOT VALID;
+ALTER TABLE proved ATTACH PARTITION candidate FOR VALUES FROM (0) TO (10);
+ALTER TABLE proved ATTACH PARTITION candidate FOR VALUES FROM (0) TO (11);
+CREATE TABLE proved_rest PARTITION OF proved (CHECK (k IS NOT NULL AND (k < 0 OR k >= 30))) DEFAULT;
+INSERT INTO proved VALUES (30), (-1);
+CREATE TABLE proved_next PARTITION OF proved FOR VALUES FROM (11) TO (31);
+CREATE TABLE proved_next PARTITION OF proved FOR VALUES FROM (11) TO (30);
+-- An integer key and a numeric.
+SELECT k FROM proved WHERE k = 10.0 OR k = 30.5 OR k = 1e30 ORDER BY k;
+SELECT k FROM proved WHERE k > 9.5 AND k < 30.5 ORDER BY k;
+SELECT k FROM proved WHERE k < -0.5 AND k > -1e30 AND k < 'NaN'::numeric;
+-- What changes each partition takes the rights to each.
+CREATE ROLE partition_keeper;
+CREATE FUNCTION passes() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new; END';
+ALTER TABLE proved OWNER TO partition_keeper;
+SET ROLE partition_keeper;
+ALTER TABLE proved ADD COLUMN v int;
+ALTER TABLE proved RENAME k TO j;
+ALTER TABLE proved ADD CHECK (k <> 7);
+ALTER TABLE proved ALTER k SET DEFAULT 1;
+ALTER TABLE ONLY proved ALTER k SET DEFAULT 1;
+CREATE TRIGGER passes BEFORE INSERT ON proved FOR EACH ROW EXECUTE FUNCTION passes();
+CREATE TRIGGER passes BEFORE INSERT ON proved EXECUTE FUNCTION passes();
+RESET ROLE;
+DROP TABLE proved;
+DROP ROLE partition_keeper;
+-- The catalogs give the rows of one relation, however the condition names it.
+CREATE TABLE asked (a int PRIMARY KEY DEFAULT 1, b text CHECK (b <> ''));
+SELECT relname FROM pg_class WHERE oid = 'asked_pkey'::regclass;
+SELECT relname FROM pg_class WHERE 1259 = oid;
+SELECT attname FROM pg_attribute WHERE attrelid::regclass = to_regclass('asked') AND attnum > 0 ORDER BY 1;
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'asked'::regclass::oid::bigint ORDER BY 1;
+SELECT count(*) FROM pg_index WHERE indrelid = to_regclass('missing');
+SELECT n, (SELECT relkind FROM pg_class WHERE to_regclass(n) IS NOT NULL AND oid = to_regclass(n) LIMIT 1) FROM (VALUES ('asked'), ('asked_pkey'), ('missing')) AS v (n) ORDER BY 1;
+-- A new foreign key names a key that it misses.
+INSERT INTO asked VALUES (77, 'x');
+DO $$ DECLARE detail text; BEGIN ALTER TABLE asked ADD FOREIGN KEY (a) REFERENCES only_target; EXCEPTION WHEN foreign_key_violation THEN GET STACKED DIAGNOSTICS detail = PG_EXCEPTION_DETAIL; UPDATE asked SET b = detail; END $$;
+SELECT b FROM asked;

@@ -4,10 +4,10 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,12 +53,16 @@ public record SchemaChange(
   public static final String ROW = "child_row";
 
   /**
-   * Existing rows for which {@code violated} is true make the statement fail. Rows that others
-   * write under the catalog before this change do not know the constraint; so it is checked once
-   * more when no such writer is left, and {@code undo} takes it away if they broke it.
+   * Existing rows for which {@code violated} is true make the statement fail.
+   *
+   * @param detail SQL expression over such a row, which gives the error's detail
    */
   public record NewCheck(
-      long tableId, String violated, RuntimeException error, UnaryOperator<TableDescriptor> undo) {}
+      long tableId, String violated, SqlException error, @Nullable String detail) {
+    public NewCheck(long tableId, String violated, SqlException error) {
+      this(tableId, violated, error, null);
+    }
+  }
 
   /** With a further check. */
   public SchemaChange with(NewCheck check) {

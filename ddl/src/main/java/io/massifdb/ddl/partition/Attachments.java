@@ -65,7 +65,7 @@ final class Attachments {
     SchemaChange change = linked(parent, table, bound, context);
     String condition =
         PartitionConstraint.of(change.catalog(), change.catalog().table(table.id()).orElseThrow());
-    if (condition != null) {
+    if (condition != null && !ImpliedBounds.hold(table.id(), context.with(change.catalog()))) {
       change =
           change.with(
               check(
@@ -100,13 +100,16 @@ final class Attachments {
               .catalog()
               .table(scheme.partitions().get(scheme.defaultPartition()).tableId())
               .orElseThrow();
-      change =
-          change.with(
-              check(
-                  rest,
-                  requireNonNull(new PartitionConstraint(parent, rest).of(bound)),
-                  "updated partition constraint for default partition \"%s\" would be violated by"
-                      + " some row"));
+      TableDescriptor wider = change.catalog().table(parent.id()).orElseThrow();
+      if (!ImpliedBounds.holds(rest, wider, rest.id(), context)) {
+        change =
+            change.with(
+                check(
+                    rest,
+                    requireNonNull(new PartitionConstraint(parent, rest).of(bound)),
+                    "updated partition constraint for default partition \"%s\" would be violated by"
+                        + " some row"));
+      }
     }
     // Its own partitions follow in PartitionUpkeep.
     change =
@@ -132,8 +135,7 @@ final class Attachments {
     return new SchemaChange.NewCheck(
         table.id(),
         violated,
-        new SqlException(SqlState.CHECK_VIOLATION, message.formatted(table.name())),
-        it -> it);
+        new SqlException(SqlState.CHECK_VIOLATION, message.formatted(table.name())));
   }
 
   /// A foreign key of an ancestor takes the place of an equal one of the table, or else is checked.
@@ -230,8 +232,7 @@ final class Attachments {
                       new SqlException(
                           SqlState.FOREIGN_KEY_VIOLATION,
                           "removing partition \"%s\" violates foreign key constraint \"%s\""
-                              .formatted(table.name(), key.name())),
-                      it -> it));
+                              .formatted(table.name(), key.name()))));
         }
       }
     }

@@ -51,6 +51,9 @@ public final class PartitionAlterations {
     List<TableDescriptor> tree = PartitionTree.subtree(context.catalog(), table);
     tree.forEach(it -> requireKeyKept(it, action));
     requireOfWhole(table, action, only, tree.size() > 1);
+    if (!only && changesPartitions(table, action)) {
+      tree.forEach(context::requireOwner);
+    }
     SchemaChange change = SchemaChange.of(context.catalog());
     if (action instanceof AlterAction.DropColumn drop
         && table.column(last(drop.column())).isPresent()) {
@@ -84,6 +87,30 @@ public final class PartitionAlterations {
       }
     }
     return change;
+  }
+
+  /// Whether the action changes the columns or checks of all tables below, which takes their
+  /// owners.
+  private static boolean changesPartitions(TableDescriptor table, AlterAction action) {
+    return switch (action) {
+      case AlterAction.AddColumn _,
+          AlterAction.DropColumn _,
+          AlterAction.RenameColumn _,
+          AlterAction.SetType _,
+          AlterAction.SetDefault _,
+          AlterAction.SetNotNull _,
+          AlterAction.DropExpression _ ->
+          true;
+      case AlterAction.AddConstraint add ->
+          add.constraint() instanceof Statement.TableConstraint.Check;
+      case AlterAction.RenameConstraint rename -> hasCheck(table, rename.constraint());
+      case AlterAction.DropConstraint drop -> hasCheck(table, drop.constraint());
+      default -> false;
+    };
+  }
+
+  private static boolean hasCheck(TableDescriptor table, SqlIdentifier name) {
+    return Each.any(table.checks(), it -> it.name().equals(last(name)));
   }
 
   /// What the partitions do when their ancestor has done the action; null for nothing.
@@ -170,8 +197,7 @@ public final class PartitionAlterations {
           throw invalid(
               "cannot drop inherited constraint \"%s\" of relation \"%s\""
                   .formatted(last(drop.constraint()), table.name()));
-      case AlterAction.RenameConstraint rename
-          when Each.any(parent.checks(), it -> it.name().equals(last(rename.constraint()))) ->
+      case AlterAction.RenameConstraint rename when hasCheck(parent, rename.constraint()) ->
           throw invalid("cannot rename inherited constraint \"" + last(rename.constraint()) + "\"");
       default -> {}
     }
@@ -235,8 +261,7 @@ public final class PartitionAlterations {
                   + "\" must be changed in child tables too";
           case AlterAction.SetNotNull set when !set.notNull() ->
               "cannot remove constraint from only the partitioned table when partitions exist";
-          case AlterAction.DropConstraint drop
-              when Each.any(table.checks(), it -> it.name().equals(last(drop.constraint()))) ->
+          case AlterAction.DropConstraint drop when hasCheck(table, drop.constraint()) ->
               "cannot remove constraint from only the partitioned table when partitions exist";
           case AlterAction.DropExpression _ ->
               "cannot remove constraint from only the partitioned table when partitions exist";

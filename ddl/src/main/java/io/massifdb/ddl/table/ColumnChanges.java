@@ -123,8 +123,7 @@ public final class ColumnChanges {
         new SqlException(
             SqlState.NOT_NULL_VIOLATION,
             "column \"%s\" of relation \"%s\" contains null values"
-                .formatted(column.name(), table.name())),
-        it -> it.withColumn(column.id(), changed -> changed.withNullable(true)));
+                .formatted(column.name(), table.name())));
   }
 
   public static SchemaChange drop(

@@ -92,10 +92,7 @@ final class ConstraintChanges {
         new SqlException(
             SqlState.CHECK_VIOLATION,
             "check constraint \"%s\" of relation \"%s\" is violated by some row"
-                .formatted(check.name(), table.name())),
-        it ->
-            it.withChecks(
-                it.checks().stream().filter(other -> !other.name().equals(check.name())).toList()));
+                .formatted(check.name(), table.name())));
   }
 
   /**
@@ -132,8 +129,7 @@ final class ConstraintChanges {
         new SqlException(
             SqlState.NOT_NULL_VIOLATION,
             "column \"%s\" of relation \"%s\" contains null values"
-                .formatted(column.name(), table.name())),
-        it -> it);
+                .formatted(column.name(), table.name())));
   }
 
   private static SchemaChange addKey(
@@ -196,8 +192,7 @@ final class ConstraintChanges {
             .formatted(
                 Names.qualified(table, context.catalog()), counted, String.join(", ", columns)),
         new SqlException(
-            SqlState.UNIQUE_VIOLATION, "could not create unique index \"" + index.name() + "\""),
-        it -> it.withoutIndex(index.id()));
+            SqlState.UNIQUE_VIOLATION, "could not create unique index \"" + index.name() + "\""));
   }
 
   private static SchemaChange usingIndex(

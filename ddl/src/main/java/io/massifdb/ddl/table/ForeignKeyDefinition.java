@@ -14,7 +14,9 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import java.util.ArrayList;
@@ -295,14 +297,28 @@ final class ForeignKeyDefinition {
                 table.id(),
                 violated,
                 new SqlException(
-                    SqlState.FOREIGN_KEY_VIOLATION,
-                    "insert or update on table \"%s\" violates foreign key constraint \"%s\""
-                        .formatted(table.name(), key.name())),
-                it ->
-                    it.withForeignKeys(
-                        it.foreignKeys().stream()
-                            .filter(other -> other.oid() != key.oid())
-                            .toList())));
+                        SqlState.FOREIGN_KEY_VIOLATION,
+                        "insert or update on table \"%s\" violates foreign key constraint \"%s\""
+                            .formatted(table.name(), key.name()))
+                    .withSubject(
+                        new SqlException.Subject(
+                            catalog.schema(table.schemaId()).orElseThrow().name(),
+                            table.name(),
+                            null,
+                            key.name())),
+                detail(table, key, parent)));
+  }
+
+  /** SQL that tells which key a row refers to in vain. */
+  private static String detail(TableDescriptor table, ForeignKey key, TableDescriptor parent) {
+    String names = String.join(", ", Each.map(key.columnIds(), id -> table.column(id).name()));
+    String values = String.join(", ", Each.map(key.columnIds(), id -> quoted(table, id)));
+    return "CASE WHEN pg_catalog.num_nulls(%1$s) > 0 THEN %2$s ELSE pg_catalog.concat(%3$s, pg_catalog.concat_ws(', ', %1$s), %4$s) END"
+        .formatted(
+            values,
+            Quoting.literal("MATCH FULL does not allow mixing of null and nonnull key values."),
+            Quoting.literal("Key (" + names + ")=("),
+            Quoting.literal(") is not present in table \"" + parent.name() + "\"."));
   }
 
   private static String quoted(TableDescriptor table, int columnId) {

@@ -238,14 +238,8 @@ public final class Domains {
               new SqlException(
                   state,
                   "column \"%s\" of table \"%s\" %s".formatted(column.name(), table.name(), what));
-          SqlType before = column.type();
-          result =
-              result.with(
-                  new SchemaChange.NewCheck(
-                      table.id(),
-                      condition,
-                      error,
-                      it -> it.withColumn(column.id(), old -> old.withType(before))));
+
+          result = result.with(new SchemaChange.NewCheck(table.id(), condition, error));
         } else if (TypeUses.uses(column.type(), type.type())) {
           throw TypeUses.inUse(type, table, column);
         }

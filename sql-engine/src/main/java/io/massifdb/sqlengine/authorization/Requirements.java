@@ -7,6 +7,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.Truncation;
@@ -164,8 +165,11 @@ final class Requirements {
     if (!(context.findRelation(change.table()).orElse(null) instanceof TableDescriptor table)) {
       return;
     }
-    if (change instanceof TriggerChange.Create) {
-      context.requirePrivilege("trigger", table);
+    if (change instanceof TriggerChange.Create create) {
+      // Each partition gets a clone of a row trigger.
+      List<TableDescriptor> tables =
+          create.forEachRow() ? PartitionTree.subtree(context.catalog(), table) : List.of(table);
+      tables.forEach(it -> context.requirePrivilege("trigger", it));
     } else if (change instanceof TriggerChange.Rename
         || table.triggers().named(change.name()).isPresent()) {
       context.requireOwner(table);

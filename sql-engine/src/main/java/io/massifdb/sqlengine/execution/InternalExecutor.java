@@ -102,6 +102,16 @@ public final class InternalExecutor {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
     executor.requireRights(plan);
+    return firstValue(plan);
+  }
+
+  /** The one value of a query of our own; null also when it finds no row. */
+  public @Nullable Object ownValue(String sql) {
+    transaction.ensure();
+    return firstValue(plans.under(transaction.catalog(), sql));
+  }
+
+  private @Nullable Object firstValue(PlannedStatement plan) {
     try (ResultCursor cursor = executor.open(plan, evaluation(), /* guards= */ false)) {
       Batch batch = cursor.next();
       return batch == null ? null : batch.get(0, 0);

@@ -161,20 +161,21 @@ final class DdlRows {
 
   private boolean isViolated(SchemaChange.NewCheck check) {
     return transaction.catalog().table(check.tableId()).isPresent()
-        && ownStatements.define(
-                "SELECT 1 FROM "
-                    + qualified(check.tableId())
-                    + " AS "
-                    + SchemaChange.ROW
-                    + " WHERE "
-                    + check.violated()
-                    + " LIMIT 1")
-            > 0;
+        && ownStatements.define(ofViolation("1", check)) > 0;
+  }
+
+  private String ofViolation(String value, SchemaChange.NewCheck check) {
+    return "SELECT %s FROM %s AS %s WHERE %s LIMIT 1"
+        .formatted(value, qualified(check.tableId()), SchemaChange.ROW, check.violated());
   }
 
   private void check(SchemaChange.NewCheck check) {
     if (isViolated(check)) {
-      throw check.error();
+      String detail = check.detail();
+      throw detail != null
+              && ownStatements.ownValue(ofViolation(detail, check)) instanceof String text
+          ? check.error().withDetail(text)
+          : check.error();
     }
   }
 
