@@ -27,6 +27,9 @@ final class RangeScanCursor implements ScanCursor {
   /** Own writes sent with one page; the page ends where the next ones begin. */
   private static final int OVERLAY_MAX = 2_000;
 
+  /** The same for the first page of a scan that wants few rows, such as that of {@code max}. */
+  private static final int SHORT_OVERLAY_MAX = 64;
+
   private static final int FITTING_ROWS_FIRST = 16;
 
   private final TransactionState state;
@@ -115,12 +118,14 @@ final class RangeScanCursor implements ScanCursor {
     }
     KeySpans part = ahead.before(rangesAhead.before(firstPart(todo, state.deadline())));
     Deadline deadline = spec.lock() == LockStrength.NONE ? state.deadline() : state.lockDeadline();
+    boolean isShort = todo.equals(spec.spans()) && pageRows > 0 && pageRows < SHORT_OVERLAY_MAX;
+    int overlayMax = isShort ? SHORT_OVERLAY_MAX : OVERLAY_MAX;
     List<KeyValue> overlay =
-        state.buffer.overlay(part.hull(), position, OVERLAY_MAX + 1, spec.reverse());
-    if (overlay.size() > OVERLAY_MAX) {
+        state.buffer.overlay(part.hull(), position, overlayMax + 1, spec.reverse());
+    if (overlay.size() > overlayMax) {
       part = bounded(part, overlay);
       overlay =
-          spec.reverse() ? overlay.subList(1, overlay.size()) : overlay.subList(0, OVERLAY_MAX);
+          spec.reverse() ? overlay.subList(1, overlay.size()) : overlay.subList(0, overlayMax);
     }
     if (speculation != null && speculation.locks()) {
       return speculativePage(speculation, header, part, overlay);
@@ -312,7 +317,7 @@ final class RangeScanCursor implements ScanCursor {
     KeySpan bounds =
         spec.reverse()
             ? new KeySpan(overlay.get(1).key(), hull.end())
-            : new KeySpan(hull.start(), overlay.get(OVERLAY_MAX).key());
+            : new KeySpan(hull.start(), overlay.getLast().key());
     return present(part.within(bounds));
   }
 
