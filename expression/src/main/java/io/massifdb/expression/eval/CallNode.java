@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;
@@ -38,7 +39,30 @@ final class CallNode extends CompiledExpression {
   }
 
   @Override
+  @Nullable Object value(Rows rows, EvaluationContext context) {
+    return type().kind() == TypeKind.TEXT ? call(rows, context) : super.value(rows, context);
+  }
+
+  private @Nullable Object call(Rows one, EvaluationContext context) {
+    @Nullable Object[] values = new @Nullable Object[arguments.length];
+    boolean sawNull = false;
+    for (int a = 0; a < values.length; a++) {
+      values[a] = arguments[a].value(one, context);
+      sawNull |= values[a] == null;
+    }
+    context.checkCancelled();
+    return sawNull && function.isStrict()
+        ? null
+        : code.call(values, new Function.CallSite(context, types, type(), 1));
+  }
+
+  @Override
   Vector evaluate(Rows rows, EvaluationContext context) {
+    if (rows.count() == 1) {
+      Vector result = rows.result(type());
+      result.set(rows.row(0), call(rows, context));
+      return result;
+    }
     Vector[] vectors = new Vector[arguments.length];
     for (int i = 0; i < vectors.length; i++) {
       vectors[i] = arguments[i].evaluate(rows, context);

@@ -5,9 +5,12 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
+import org.jspecify.annotations.Nullable;
 
 /// An expression made ready by [Evaluator]. Immutable; many threads may use it at once.
 public abstract class CompiledExpression {
+  private static final Rows NO_COLUMNS = Rows.of(new Batch(1));
+
   private final SqlType type;
 
   CompiledExpression(SqlType type) {
@@ -40,6 +43,17 @@ public abstract class CompiledExpression {
       }
     }
     return count;
+  }
+
+  /// The value of an expression without columns.
+  public final @Nullable Object value(EvaluationContext context) {
+    return value(NO_COLUMNS, context);
+  }
+
+  /// The value for the first of the rows. Some nodes pass text on as it is, where a vector would
+  /// encode and decode all of it at each step.
+  @Nullable Object value(Rows rows, EvaluationContext context) {
+    return evaluate(rows, context).get(rows.row(0));
   }
 
   abstract Vector evaluate(Rows rows, EvaluationContext context);

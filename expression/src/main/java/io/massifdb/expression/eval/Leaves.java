@@ -2,6 +2,7 @@ package io.massifdb.expression.eval;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,13 @@ final class Leaves {
     @Override
     Vector evaluate(Rows rows, EvaluationContext context) {
       return filled(type(), context.parameter(index), rows.batch().rowCount());
+    }
+
+    @Override
+    @Nullable Object value(Rows rows, EvaluationContext context) {
+      return type().kind() == TypeKind.TEXT && context.parameter(index) instanceof String text
+          ? text
+          : super.value(rows, context);
     }
   }
 

@@ -4,6 +4,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
+import org.jspecify.annotations.Nullable;
 
 /// An expression without columns: computed once for a batch, not for each row of it.
 final class OnceNode extends CompiledExpression {
@@ -32,6 +33,11 @@ final class OnceNode extends CompiledExpression {
         yield true;
       }
     };
+  }
+
+  @Override
+  @Nullable Object value(Rows rows, EvaluationContext context) {
+    return expression.value(rows, context);
   }
 
   @Override

@@ -6,7 +6,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.nested.Bindings;
 import io.massifdb.sqlengine.nested.NestedStatements;
@@ -27,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * operators.
  */
 final class Expressions {
-  private static final Batch ONE_ROW = new Batch(1);
-
   private final Frame frame;
   private final NestedStatements nested;
 
@@ -70,7 +67,7 @@ final class Expressions {
     if (!plan.accesses().isEmpty()) {
       frame.runtime.executor().requireRights(plan);
     }
-    return new Datum(simple.evaluate(ONE_ROW, frame.evaluation()).get(0), plan.types().getFirst());
+    return new Datum(simple.value(frame.evaluation()), plan.types().getFirst());
   }
 
   @SuppressWarnings("ReferenceEquality") // comparing plans would take longer than the expression
