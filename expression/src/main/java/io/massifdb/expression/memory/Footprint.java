@@ -1,6 +1,7 @@
 package io.massifdb.expression.memory;
 
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.expression.value.ElementList;
 import io.massifdb.expression.value.RecordValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +21,13 @@ public final class Footprint {
           case null -> 0;
           case String text -> TEXT + text.length();
           case byte[] bytes -> OBJECT + bytes.length;
-          case ArrayValue array -> LIST + of(array.values());
-          case RecordValue row -> LIST + of(row.values());
+          case ArrayValue array -> LIST + ElementList.of(array.values()).footprint();
+          case RecordValue row -> LIST + ofEach(row.values());
           default -> OBJECT;
         };
   }
 
-  private static long of(List<? extends @Nullable Object> values) {
+  public static long ofEach(List<? extends @Nullable Object> values) {
     long bytes = 0;
     for (Object value : values) {
       bytes += of(value);

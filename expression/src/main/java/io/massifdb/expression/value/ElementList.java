@@ -1,5 +1,6 @@
 package io.massifdb.expression.value;
 
+import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.memory.Headroom;
 import java.util.AbstractList;
 import java.util.Arrays;
@@ -17,6 +18,9 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
   private final @Nullable Object[][] chunks;
 
   private final int size;
+
+  /// 0 until somebody asks; from then on longer copies know theirs too. A race computes it twice.
+  private long footprint;
 
   private ElementList(@Nullable Object[][] chunks, int size) {
     this.chunks = chunks;
@@ -38,6 +42,14 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
   @Override
   public int size() {
     return size;
+  }
+
+  /// Of the elements, as [Footprint] counts.
+  public long footprint() {
+    if (footprint == 0) {
+      footprint = Footprint.ofEach(this);
+    }
+    return footprint;
   }
 
   /// A copy with another value at the index.
@@ -64,6 +76,8 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
       grown[index / CHUNK][index % CHUNK] = value;
       index++;
     }
-    return new ElementList(grown, total);
+    ElementList longer = new ElementList(grown, total);
+    longer.footprint = footprint == 0 ? 0 : footprint + Footprint.ofEach(more);
+    return longer;
   }
 }
