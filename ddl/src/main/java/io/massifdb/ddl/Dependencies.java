@@ -42,16 +42,8 @@ public final class Dependencies {
       return TypeDrops.withoutType(type, cascade, context).catalog();
     }
     CatalogSnapshot catalog = context.catalog();
-    List<Relation> gone = new ArrayList<>(List.of(relation));
-    gone.addAll(catalog.ownedSequences(relation.id()));
-    List<TableDescriptor> tables =
-        relation instanceof TableDescriptor table
-            ? PartitionTree.subtree(catalog, table)
-            : List.of();
-    for (TableDescriptor partition : tables.stream().skip(1).toList()) {
-      gone.add(partition);
-      gone.addAll(catalog.ownedSequences(partition.id()));
-    }
+    List<Relation> gone = withParts(relation, catalog);
+    List<TableDescriptor> tables = tree(relation, catalog);
     if (!cascade) {
       requireNoDependents(gone, leaving, catalog);
     }
@@ -74,6 +66,34 @@ public final class Dependencies {
       catalog = Dependents.without(each.id(), 0, context.with(catalog));
     }
     return catalog;
+  }
+
+  private static List<TableDescriptor> tree(Relation relation, CatalogSnapshot catalog) {
+    return relation instanceof TableDescriptor table
+        ? PartitionTree.subtree(catalog, table)
+        : List.of();
+  }
+
+  private static List<Relation> withParts(Relation relation, CatalogSnapshot catalog) {
+    List<Relation> all = new ArrayList<>(List.of(relation));
+    all.addAll(catalog.ownedSequences(relation.id()));
+    for (TableDescriptor partition : tree(relation, catalog).stream().skip(1).toList()) {
+      all.add(partition);
+      all.addAll(catalog.ownedSequences(partition.id()));
+    }
+    return all;
+  }
+
+  /**
+   * RESTRICT for all that a statement drops, before it drops any: one may take another along, and
+   * with it what depends on that one.
+   */
+  public static void requireNoOtherDependents(Set<Long> leaving, CatalogSnapshot catalog) {
+    for (long id : leaving) {
+      catalog
+          .relation(id)
+          .ifPresent(it -> requireNoDependents(withParts(it, catalog), leaving, catalog));
+    }
   }
 
   /**

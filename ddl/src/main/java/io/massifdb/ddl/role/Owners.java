@@ -21,8 +21,12 @@ import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** What a role owns and may: REASSIGN OWNED, DROP OWNED, and whether the role can go. */
@@ -49,13 +53,21 @@ public final class Owners {
   private static CatalogSnapshot dropped(RoleDescriptor role, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog =
         Publications.withoutOwned(role.name(), context.databaseId(), context.catalog());
-    for (Relation relation : context.catalog().relations()) {
-      boolean own =
-          relation.databaseId() == context.databaseId() && relation.owner().equals(role.name());
-      if (own && catalog.relation(relation.id()).isPresent()) {
-        catalog =
-            Dependencies.withoutRelation(
-                catalog.relation(relation.id()).orElseThrow(), cascade, context.with(catalog));
+    // Types go last, when the tables and routines that use them are gone.
+    List<Relation> own =
+        context.catalog().relations().stream()
+            .filter(it -> it.databaseId() == context.databaseId() && it.owner().equals(role.name()))
+            .sorted(Comparator.comparing(it -> it instanceof TypeDescriptor))
+            .toList();
+    Set<Long> leaving = new TreeSet<>();
+    own.stream().filter(it -> !hasDefault(it)).forEach(it -> leaving.add(it.id()));
+    if (!cascade) {
+      Dependencies.requireNoOtherDependents(leaving, catalog);
+    }
+    for (Relation relation : own) {
+      Relation present = catalog.relation(relation.id()).orElse(null);
+      if (present != null) {
+        catalog = Dependencies.withoutRelation(present, cascade, leaving, context.with(catalog));
       }
     }
     catalog = Policies.withoutRole(role.id(), context.databaseId(), catalog);
@@ -65,6 +77,12 @@ public final class Owners {
       }
     }
     return catalog;
+  }
+
+  /** Such a domain would go with what its default calls, and take others' columns along. */
+  private static boolean hasDefault(Relation relation) {
+    DomainType domain = relation instanceof TypeDescriptor it ? it.type().domain() : null;
+    return domain != null && domain.defaultSql() != null;
   }
 
   /** With everything of an owner in one database under another. */

@@ -135,6 +135,9 @@ public final class Routines {
       }
       leaving.add(routine.id());
     }
+    if (!drop.cascade()) {
+      Dependencies.requireNoOtherDependents(leaving, context.catalog());
+    }
     for (long id : leaving) {
       RoutineDescriptor routine = change.catalog().routine(id).orElse(null);
       if (routine != null) {
