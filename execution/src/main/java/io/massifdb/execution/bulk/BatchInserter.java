@@ -17,6 +17,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Runs `INSERT INTO table (columns) VALUES ($1, $2 ...)` for whole batches of parameter values.
@@ -25,6 +26,7 @@ public final class BatchInserter {
   private final PhysicalPlan.Insert plan;
   private final List<Expression> row;
   private final Expressions values;
+  private OptionalInt unfinished = OptionalInt.empty();
 
   public BatchInserter(PhysicalPlan.Mutation whole) {
     this.whole = whole;
@@ -74,10 +76,23 @@ public final class BatchInserter {
                 parameters.selection(),
                 parameters.size());
     try (MutationOperator insert = operator(new OneBatch(rows), context)) {
+      return run(insert);
+    }
+  }
+
+  private long run(MutationOperator insert) {
+    try {
       insert.open();
       var _ = insert.next();
       return insert.affectedRows();
+    } finally {
+      unfinished = insert instanceof InsertOperator it ? it.unfinishedRow() : OptionalInt.empty();
     }
+  }
+
+  /// The row at which [#insert] has failed, if BEFORE triggers had it write them one by one.
+  public RejectedRows.@Nullable Place unfinished() {
+    return unfinished.isPresent() ? new RejectedRows.Place(unfinished.getAsInt(), null) : null;
   }
 
   private MutationOperator operator(Operator rows, ExecutionContext context) {

@@ -16,6 +16,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,11 @@ public final class InsertOperator extends WritingOperator {
 
   /// Parents that are read ahead but not used would be read again after each flush of the writes.
   private boolean checksEachBatch;
+
+  /// Of the input rows that were given to BEFORE triggers, how many were begun and finished.
+  private int rowsBegun;
+
+  private int rowsDone;
 
   public InsertOperator(
       Insert plan,
@@ -92,13 +98,20 @@ public final class InsertOperator extends WritingOperator {
             .readAhead(
                 uniqueKeys(proposed, i, Math.min(rows.size(), i + Batch.CAPACITY)), List.of());
       }
+      rowsBegun++;
       @Nullable Object[] row = triggers.before(Trigger.Event.INSERT, null, proposed.row(i));
       Batch stored = row == null ? null : store(tableRow(row), resolver);
       if (stored != null && stored.size() > 0) {
         written.append(stored.columns(), stored.row(0));
       }
+      rowsDone++;
     }
     return written.take();
+  }
+
+  /// After a failure while rows were written one by one: the place of that row in the input.
+  public OptionalInt unfinishedRow() {
+    return rowsBegun > rowsDone ? OptionalInt.of(rowsDone) : OptionalInt.empty();
   }
 
   private List<Key> uniqueKeys(RowWrites rows, int from, int to) {

@@ -10,7 +10,9 @@ public record CopyTarget(String table, List<String> columns, List<SqlType> types
   private static final int SHOWN_CHARACTERS_MAX = 100;
 
   SqlException atLine(SqlException error, long line, @Nullable String text) {
-    return error.withContext("COPY " + table + ", line " + line + shown(text));
+    String place = "COPY " + table + ", line " + line + shown(text);
+    String inner = error.context();
+    return error.withContext(inner == null ? place : inner + "\n" + place);
   }
 
   SqlException atColumn(SqlException error, long line, int column, @Nullable String value) {

@@ -62,11 +62,14 @@ public final class TableLoad implements AutoCloseable {
       rows += inserter.insert(batch, context);
       unchecked.takeFrom(events);
     } catch (SqlException e) {
-      // The rows that triggers have made cannot be tested again.
-      if (locate == null || !isAboutData(e) || inserter.plan().duties().mayChangeRows()) {
+      if (locate == null) {
         throw e;
       }
-      RejectedRows.Place place = inserter.rejected(batch, e, context);
+      // The rows that triggers have made cannot be tested again.
+      RejectedRows.Place place =
+          inserter.plan().duties().mayChangeRows()
+              ? inserter.unfinished()
+              : isAboutData(e) ? inserter.rejected(batch, e, context) : null;
       throw place == null ? e : locate.apply(e, place);
     }
   }
