@@ -475,3 +475,11 @@ create function holes() returns setof pair language plpgsql as $$ declare p pair
 select holes();
 create function ranged(anyelement) returns anyrange language plpgsql as $$ begin end $$;
 do $$ declare began timestamptz := statement_timestamp(); begin perform pg_sleep(0.005); commit; assert (select statement_timestamp() from item limit 1) = began and now() > began; end $$;
+create sequence turns;
+do $$ declare n int; t pg_catalog.pg_tables; c information_schema.columns; begin select nextval('turns') into n from generate_series(1, 9); execute 'select nextval(''turns'') from generate_series(1, 9)' into n; end $$;
+select currval('turns');
+create table stamped (id int);
+create function tell_origin() returns trigger language plpgsql as $$ begin raise 'from %', new.tableoid::regclass; end $$;
+create constraint trigger tell after insert on stamped for each row execute function tell_origin();
+insert into stamped values (1);
+alter table stamped drop constraint if exists tell;

@@ -7,6 +7,7 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,6 +27,9 @@ public final class MessageWriter {
   private static final int FULL_BYTES = 64 << 10;
   private static final int HELD_NOTICE_BYTES_MAX = 16 << 20;
 
+  /** In place of the type of a notice that has left ahead of the messages around it. */
+  private static final byte SENT_AHEAD = 0;
+
   private final Sink sink;
   private byte[] buffer = new byte[8192];
   private int size;
@@ -33,6 +37,11 @@ public final class MessageWriter {
   private long handedOver;
   private boolean held;
   private boolean retained;
+
+  /** Where the first notice that has not left begins; -1 when there is none. */
+  private int firstNotice = -1;
+
+  private boolean hasSentAhead;
   private @Nullable DivertedResult diverted;
   private long rows;
   private @Nullable String lastTag;
@@ -76,6 +85,7 @@ public final class MessageWriter {
     }
     unfinished = false;
     size = (int) (mark - handedOver);
+    firstNotice = firstNotice < size ? firstNotice : -1;
     return true;
   }
 
@@ -86,8 +96,9 @@ public final class MessageWriter {
     }
     dropUnfinished();
     int kept = (int) (mark - handedOver);
+    firstNotice = Math.min(firstNotice, kept);
     for (int at = kept; at < size; ) {
-      int length = 1 + ByteBuffer.wrap(buffer).getInt(at + 1);
+      int length = lengthAt(at);
       if (buffer[at] == 'N') {
         System.arraycopy(buffer, at, buffer, kept, length);
         kept += length;
@@ -121,9 +132,53 @@ public final class MessageWriter {
   public void flush() {
     dropUnfinished();
     if (size > 0) {
-      sink.send(buffer, size);
+      int length = hasSentAhead ? dropSentAhead() : size;
+      if (length > 0) {
+        sink.send(buffer, length);
+      }
       handedOver += size;
       size = 0;
+      firstNotice = -1;
+      hasSentAhead = false;
+    }
+  }
+
+  /** Returns how many bytes are left. */
+  private int dropSentAhead() {
+    int kept = 0;
+    for (int at = 0; at < size; ) {
+      int length = lengthAt(at);
+      if (buffer[at] != SENT_AHEAD) {
+        System.arraycopy(buffer, at, buffer, kept, length);
+        kept += length;
+      }
+      at += length;
+    }
+    return kept;
+  }
+
+  private int lengthAt(int start) {
+    return 1 + ByteBuffer.wrap(buffer).getInt(start + 1);
+  }
+
+  public boolean holdsNotices() {
+    return firstNotice >= 0;
+  }
+
+  /** Sends the notices alone. The other messages stay, and can still be taken back. */
+  public void sendNoticesAhead() {
+    dropUnfinished();
+    ByteArrayOutputStream notices = new ByteArrayOutputStream();
+    for (int at = firstNotice; at >= 0 && at < size; at += lengthAt(at)) {
+      if (buffer[at] == 'N') {
+        notices.write(buffer, at, lengthAt(at));
+        buffer[at] = SENT_AHEAD; // marks count its bytes
+        hasSentAhead = true;
+      }
+    }
+    firstNotice = -1;
+    if (notices.size() > 0) {
+      sink.send(notices.toByteArray(), notices.size());
     }
   }
 
@@ -465,9 +520,17 @@ public final class MessageWriter {
 
   /** A notice with all the fields of an error. So many that they fill megabytes are not held. */
   public void notice(String severity, SqlException report) {
+    notice(severity, report, false);
+  }
+
+  /**
+   * @param ahead it is not held, as with {@link #sendNoticesAhead}
+   */
+  public void notice(String severity, SqlException report, boolean ahead) {
     if (!wantedSeverity.test(severity)) {
       return;
     }
+    long before = mark();
     try {
       report('N', severity, report);
     } catch (SqlException _) {
@@ -475,6 +538,9 @@ public final class MessageWriter {
     }
     if (size > HELD_NOTICE_BYTES_MAX || (!held && !retained)) {
       flush();
+    } else if (ahead) {
+      sendNoticesAhead();
+      var _ = rewind(before);
     }
   }
 
@@ -540,6 +606,9 @@ public final class MessageWriter {
   private void begin(char type) {
     dropUnfinished();
     ensure(5);
+    if (type == 'N' && firstNotice < 0) {
+      firstNotice = size;
+    }
     buffer[size] = (byte) type;
     messageStart = size + 1;
     size += 5;

@@ -1,7 +1,10 @@
 package io.massifdb.pgwire;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import java.io.ByteArrayOutputStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +24,26 @@ class MessageWriterTest {
         .contains("SELECT 1")
         .doesNotContain("INSERT");
     assertThat(writer.rewind(mark - 1)).isFalse();
+  }
+
+  @Test
+  void noticesLeaveOnceAndAheadOfWhatCanStillBeTakenBack() {
+    writer.hold();
+    writer.notice("NOTICE", "00000", "first");
+    long mark = writer.mark();
+    writer.commandComplete("undone");
+    writer.notice("NOTICE", new SqlException(SqlState.SUCCESSFUL_COMPLETION, "second"), true);
+    assertThat(sent.toString(UTF_8)).containsSubsequence("first", "second");
+
+    assertThat(writer.rewind(mark)).isTrue();
+    writer.commandComplete("kept");
+    writer.flush();
+
+    assertThat(sent.toString(UTF_8))
+        .containsOnlyOnce("first")
+        .containsOnlyOnce("second")
+        .doesNotContain("undone")
+        .endsWith("kept\0");
   }
 
   @Test

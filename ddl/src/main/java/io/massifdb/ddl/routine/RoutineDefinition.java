@@ -35,7 +35,8 @@ final class RoutineDefinition {
 
   private RoutineDefinition() {}
 
-  static SchemaChange create(Create create, OptionChanges options, DdlContext given) {
+  static SchemaChange create(Create written, OptionChanges options, DdlContext given) {
+    Create create = SystemResults.spelledOut(written, given);
     DdlContext context = given.forCreating(create.name(), false);
     SchemaDescriptor schema = context.targetSchema(create.name());
     RoutineBody body = create.body();

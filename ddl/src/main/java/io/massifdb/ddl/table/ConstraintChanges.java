@@ -268,6 +268,14 @@ final class ConstraintChanges {
       return KeyChange.drop(
           unreferenced.table(table.id()).orElseThrow(), context.with(unreferenced));
     }
+    if (table.triggers().named(name).filter(it -> it.constraint() != null).isPresent()) {
+      throw new SqlException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "cannot drop constraint %1$s on table %2$s because trigger %1$s on table %2$s requires it"
+              .formatted(name, table.name()),
+          null,
+          "You can drop trigger %s on table %s instead.".formatted(name, table.name()));
+    }
     String text =
         "constraint \"%s\" of relation \"%s\" does not exist".formatted(name, table.name());
     if (drop.ifExists()) {

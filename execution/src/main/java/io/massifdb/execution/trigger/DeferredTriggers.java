@@ -56,6 +56,11 @@ public final class DeferredTriggers {
     count++;
   }
 
+  /// Grows with each call that is put off.
+  public long added() {
+    return count;
+  }
+
   public boolean isEmpty() {
     return progress.isEmpty();
   }

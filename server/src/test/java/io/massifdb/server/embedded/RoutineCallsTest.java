@@ -5,6 +5,7 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.sql.CallableStatement;
 import java.sql.Connection;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.copy.CopyManager;
 
 /** What recorded scripts cannot show of routines: drivers, conflicts, and limits. */
 @Timeout(120)
@@ -181,6 +183,77 @@ class RoutineCallsTest {
       run(connection, "SET statement_timeout = 50");
       assertFails(connection, sql, "57014");
       run(connection, "RESET statement_timeout");
+    }
+  }
+
+  @Test
+  void aHandlerCatchesACancellation() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(
+          connection,
+          "CREATE TABLE step (n int)",
+          """
+          CREATE PROCEDURE patient() LANGUAGE plpgsql AS $$
+          BEGIN
+            INSERT INTO step VALUES (1);
+            PERFORM pg_cancel_backend(pg_backend_pid()), pg_sleep(600);
+          EXCEPTION WHEN query_canceled THEN
+            INSERT INTO step VALUES (2);
+          END $$
+          """,
+          "CALL patient()");
+
+      assertThat(rows(connection, "SELECT n FROM step")).containsExactly("2");
+    }
+  }
+
+  @Test
+  void noticesOfABlockArriveWhileItRuns() throws Exception {
+    try (Connection connection = CLUSTER.connect(0);
+        Statement statement = connection.createStatement();
+        ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      Future<Boolean> running =
+          thread.submit(() ->
+              statement.execute("DO $$ BEGIN RAISE NOTICE 'begun'; PERFORM pg_sleep(600); END $$"));
+      while (!running.isDone() && statement.getWarnings() == null) {
+        Thread.sleep(5);
+      }
+      statement.cancel();
+
+      assertThatThrownBy(running::get).hasMessageContaining("due to user request");
+      assertThat((Throwable) statement.getWarnings()).hasMessage("begun");
+      assertThat((Throwable) statement.getWarnings().getNextWarning()).isNull();
+    }
+  }
+
+  @Test
+  void aConditionReachesTheTableOfAFunctionInFrom() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(
+          connection,
+          "CREATE FUNCTION accounts() RETURNS SETOF account LANGUAGE sql STABLE AS 'TABLE"
+              + " account'");
+
+      assertThat(
+              String.join("\n", rows(connection, "EXPLAIN SELECT * FROM accounts() WHERE id = 1")))
+          .contains("account_pkey");
+    }
+  }
+
+  @Test
+  void copyNamesTheLineThatATriggerRefuses() throws SQLException {
+    try (Connection connection = connect("postgresql", "")) {
+      run(
+          connection,
+          "CREATE TABLE load (n int)",
+          "CREATE FUNCTION vet() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN ASSERT NEW.n < 2;"
+              + " RETURN NEW; END'",
+          "CREATE TRIGGER vet BEFORE INSERT ON load FOR EACH ROW EXECUTE FUNCTION vet()");
+      CopyManager copy = connection.unwrap(org.postgresql.PGConnection.class).getCopyAPI();
+
+      assertThatThrownBy(() -> copy.copyIn("COPY load FROM STDIN", new StringReader("1\n2\n3\n")))
+          .hasMessageContaining("function vet() line 1")
+          .hasMessageContaining("COPY load, line 2");
     }
   }
 

@@ -20,6 +20,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
+import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
@@ -143,13 +144,13 @@ public final class CheckTableCommand {
     transaction.open().beginStatement();
     transaction.applyLockTimeout();
     for (TableDescriptor table : tables) {
-      check(
-          table,
+      Consumer<Problem> report =
           it ->
               rows.accept(
                   new String[] {
                     table.name(), it.kind().label(), it.object(), it.row(), it.detail()
-                  }));
+                  });
+      new OwnerWork(session, transaction).run(table, () -> check(table, report));
     }
     if (transaction.inBlock()) {
       transaction.seen();

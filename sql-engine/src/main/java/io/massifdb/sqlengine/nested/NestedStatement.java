@@ -27,6 +27,8 @@ public final class NestedStatement {
   private final ParsedStatement parsed;
   private final List<Variant> variants = new ArrayList<>(1);
   private @Nullable NestedStatement forCursor;
+  private @Nullable NestedStatement forFirstRows;
+  private int firstRows;
 
   /** A plan, and the variables and relations that it uses as they were then. */
   private static final class Variant {
@@ -67,6 +69,11 @@ public final class NestedStatement {
     }
 
     @Override
+    public boolean allowsInlining() {
+      return bindings.names().allowsInlining();
+    }
+
+    @Override
     public @Nullable StoredRows relation(String name) {
       StoredRows rows = bindings.names().relation(name);
       variant.relations.put(name, rows);
@@ -90,8 +97,22 @@ public final class NestedStatement {
     return forCursor;
   }
 
+  /** See {@link FirstRows}. */
+  @SuppressWarnings("ReferenceEquality") // trees may be large
+  NestedStatement forFirstRows(int rows) {
+    if (forFirstRows == null || firstRows != rows) {
+      ParsedStatement limited = FirstRows.only(rows, parsed);
+      forFirstRows = limited == parsed ? this : new NestedStatement(limited);
+      firstRows = rows;
+    }
+    return forFirstRows;
+  }
+
   /** The parameters and variables that its newest plan reads, ascending. */
   public List<Integer> usedParameters() {
+    if (forFirstRows != null && !equals(forFirstRows)) {
+      return forFirstRows.usedParameters();
+    }
     return variants.isEmpty()
         ? List.of()
         : variants.getLast().uses.stream().map(Use::parameter).distinct().sorted().toList();

@@ -168,7 +168,10 @@ public final class NestedStatements {
     if (!StatementKinds.isPlanned(statement.parsed().statement())) {
       return command(statement.parsed(), bindings, sink);
     }
-    PlannedStatement plan = plan(statement, bindings);
+    long wanted = sink.wanted();
+    boolean firstOnly = wanted == 1 || wanted == 2;
+    PlannedStatement plan =
+        plan(firstOnly ? statement.forFirstRows((int) wanted) : statement, bindings);
     NestedQuery query = query(plan, bindings);
     return plan.plan().isReadOnly() && sink.pause() != RowSink.Pause.COMMITS
         ? query.stream(sink)

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -53,7 +54,8 @@ record DeclaredTypes(Surroundings runtime) {
     } catch (SqlException e) {
       if (type.user() instanceof UserType.Name name
           && !type.isArray()
-          && name.parts().getLast().startsWith("pg_")) {
+          && (name.parts().getLast().startsWith("pg_")
+              || SystemSchemas.isSystem(name.parts().getFirst()))) {
         return row(name.parts());
       }
       throw e;

@@ -43,6 +43,7 @@ final class Frame {
 
   String phase = "";
   long rowCount;
+  boolean isTrigger;
 
   /** The text of the SQL statement that is running. */
   @Nullable String statement;
@@ -282,7 +283,7 @@ final class Frame {
           && body.program.precedence() != Precedence.COLUMN) {
         requireAssigned(found.parameter());
       }
-      return found;
+      return found != null && isTrigger ? TriggerVariables.withSystemColumns(found, name) : found;
     }
 
     @Override

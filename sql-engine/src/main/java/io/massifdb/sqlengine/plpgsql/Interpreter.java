@@ -4,6 +4,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.nested.RowSink;
+import io.massifdb.sqlengine.session.Interruption;
+import io.massifdb.sqlengine.session.StatementErrors;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.plpgsql.Command;
@@ -53,6 +55,7 @@ final class Interpreter {
   Command.@Nullable Exit lines(List<Command.Line> lines) {
     for (int i = 0; i < lines.size(); i++) {
       frame.line = lines.get(i);
+      frame.runtime.notices().sendIfDue();
       Command.Exit jump = command(lines.get(i).command());
       if (jump != null) {
         return jump;
@@ -178,8 +181,8 @@ final class Interpreter {
     try {
       return lines(block.body());
     } catch (RuntimeException e) {
-      SqlException error = frame.runtime.visible(e);
-      if (error == null || frame.runtime.session().interruption().reason() != null) {
+      SqlException error = catchable(e, block);
+      if (error == null) {
         throw e;
       }
       caught = frame.describe(error);
@@ -193,6 +196,20 @@ final class Interpreter {
       transaction.endSubtransaction(handler == null);
     }
     return handle(caught, handler, block.errorSlot());
+  }
+
+  /** A statement that is told to stop goes on only for a handler of just that. */
+  private @Nullable SqlException catchable(RuntimeException failure, Command.Block block) {
+    Interruption interruption = frame.runtime.session().interruption();
+    SqlException reason = interruption.reason();
+    if (reason == null) {
+      return frame.runtime.visible(failure);
+    }
+    boolean caught =
+        !StatementErrors.isRetryable(failure)
+            && handler(block, reason.state().code()) != null
+            && interruption.dismiss();
+    return caught ? reason : null;
   }
 
   private static Command.@Nullable Handler handler(Command.Block block, String state) {

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.plpgsql;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.cursor.RoutineCursors;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -18,6 +19,7 @@ import io.massifdb.sqlfrontend.plpgsql.Program;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** PL/pgSQL in one session. Confined to its thread. */
@@ -33,10 +35,18 @@ public final class PlPgSql implements Language {
       SessionTransaction transaction,
       PlanExecutor executor,
       NestedStatements nested,
-      RoutineCursors cursors) {
+      RoutineCursors cursors,
+      Clock clock) {
     this.runtime =
         new Surroundings(
-            session, writer, transaction, executor, nested, cursors, new Conversions());
+            session,
+            writer,
+            transaction,
+            executor,
+            nested,
+            cursors,
+            new Conversions(),
+            new Notices(writer, session.statement(), clock));
   }
 
   @Override
@@ -52,7 +62,12 @@ public final class PlPgSql implements Language {
   /** The statement DO. */
   public void run(Statement.Do block) {
     Body body = parse(block);
-    var _ = runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
+    Supplier<@Nullable Datum> call =
+        () -> runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
+    var _ =
+        runtime.transaction().isNested()
+            ? call.get()
+            : runtime.notices().<@Nullable Datum>atOnceDuring(call);
     runtime.writer().commandComplete("DO");
     if (!runtime.transaction().isNested() && runtime.transaction().inBlock()) {
       runtime.transaction().seen();

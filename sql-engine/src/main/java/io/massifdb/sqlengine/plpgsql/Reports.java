@@ -42,7 +42,7 @@ record Reports(Frame frame, Expressions expressions) {
     if (raise.level().equals("ERROR")) {
       throw report;
     }
-    frame.runtime.writer().notice(raise.level(), report.withContext(frame.stack()));
+    frame.runtime.notices().raise(raise.level(), report.withContext(frame.stack()));
   }
 
   private static SqlException report(String level, Map<String, String> options) {

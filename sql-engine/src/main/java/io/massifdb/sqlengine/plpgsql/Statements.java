@@ -99,7 +99,9 @@ final class Statements {
               && !single
               && !command.query().dynamic()
               && new ExtraChecks(frame.runtime).countsRows();
-      FirstRow first = new FirstRow(single || counts ? 2 : 1);
+      // EXECUTE runs its query to the end, and counts all rows.
+      FirstRow first =
+          new FirstRow(command.query().dynamic() ? Long.MAX_VALUE : single || counts ? 2 : 1);
       Outcome outcome = run(all.get(i), into ? first : RowSink.NONE);
       frame.rowCount = outcome.rows();
       if (!command.query().dynamic() && StatementKinds.isPlanned(statement)) {
@@ -131,7 +133,7 @@ final class Statements {
       throw new SqlException(
           new SqlState("P0002"), "query returned no rows", parameters(command, ready), null);
     }
-    if (first.count() > 1) {
+    if (first.count() > 1 && (single || !command.query().dynamic())) {
       SqlException several =
           new SqlException(
               new SqlState("P0003"),

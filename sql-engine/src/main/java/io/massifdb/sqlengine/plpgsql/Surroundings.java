@@ -26,7 +26,8 @@ record Surroundings(
     PlanExecutor executor,
     NestedStatements nested,
     RoutineCursors cursors,
-    Conversions conversions) {
+    Conversions conversions,
+    Notices notices) {
   /**
    * The error as a program may see it; null for a conflict, which ends the transaction or
    * statement.

@@ -8,6 +8,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.Variables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +35,17 @@ final class TriggerVariables {
 
   private TriggerVariables() {}
 
+  /** {@code tableoid} of NEW and OLD is TG_RELID. */
+  static Variables.Found withSystemColumns(Variables.Found found, List<String> name) {
+    boolean tableOid =
+        found.parameter() <= NAMES.indexOf("old")
+            && found.parts() + 1 == name.size()
+            && name.getLast().equals("tableoid");
+    return tableOid ? new Variables.Found(NAMES.indexOf("tg_relid"), name.size()) : found;
+  }
+
   static void define(TriggerCall call, Frame frame) {
+    frame.isTrigger = true;
     TriggerSite site = call.site();
     Trigger trigger = site.trigger();
     List<String> arguments = trigger.action().arguments();

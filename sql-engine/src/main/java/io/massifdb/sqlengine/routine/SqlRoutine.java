@@ -21,6 +21,7 @@ import io.massifdb.sqlfrontend.bind.Variables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,19 @@ final class SqlRoutine implements CompiledRoutine {
   private final PlanExecutor executor;
   private final List<ParsedStatement> parsed;
   private final List<NestedStatement> statements;
+
+  /// A body depends on what it names, not on what the functions that it calls do.
+  private record AsWritten(Variables names) implements Variables {
+    @Override
+    public @Nullable Found find(List<String> name) {
+      return names.find(name);
+    }
+
+    @Override
+    public boolean allowsInlining() {
+      return false;
+    }
+  }
 
   SqlRoutine(RoutineInstance instance, NestedStatements nested, PlanExecutor executor) {
     this.executor = executor;
@@ -62,7 +76,8 @@ final class SqlRoutine implements CompiledRoutine {
 
   /// Plans all that can be planned, and checks the result's type.
   List<PlannedStatement> plans() {
-    Bindings none = bindings(new @Nullable Object[inputs.size()]);
+    Bindings none =
+        Bindings.of(inputs, Collections.nCopies(inputs.size(), null), new AsWritten(names));
     List<PlannedStatement> plans = new ArrayList<>();
     for (int i = 0; i < parsed.size(); i++) {
       if (StatementKinds.isPlanned(parsed.get(i).statement())) {

@@ -10,6 +10,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.sqlengine.authorization.AccessCheck;
+import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
@@ -31,13 +32,16 @@ final class DdlRows {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final DdlContexts contexts;
+  private final OwnerWork asOwner;
   private final InternalExecutor ownStatements;
 
   DdlRows(
       SqlServices services,
       SessionTransaction transaction,
       PlanExecutor executor,
-      DdlContexts contexts) {
+      DdlContexts contexts,
+      OwnerWork asOwner) {
+    this.asOwner = asOwner;
     this.services = services;
     this.transaction = transaction;
     this.executor = executor;
@@ -51,11 +55,19 @@ final class DdlRows {
    * @param own the tables that no other transaction uses until the commit
    * @param knownEmpty those of them that have no rows
    */
-  void adapt(SchemaChange change, CatalogSnapshot before, Set<Long> own, Set<Long> knownEmpty) {
+  void adapt(
+      Statement statement,
+      SchemaChange change,
+      CatalogSnapshot before,
+      Set<Long> own,
+      Set<Long> knownEmpty) {
     change
         .rewrites()
         .forEach(it -> new RowRewrite(executor, it).run(before, transaction.catalog()));
-    Set<Long> updated = backfillColumns(change);
+    Set<Long> updated =
+        backfillColumns(
+            change,
+            statement instanceof Statement.CreateIndex || statement instanceof Statement.Reindex);
     change.newIndexes().stream()
         .filter(index -> own.contains(index.tableId()))
         .filter(index -> !knownEmpty.contains(index.tableId()))
@@ -111,7 +123,9 @@ final class DdlRows {
     TableDescriptor view =
         DdlStatements.materializedView(statement, contexts.of(transaction.catalog()));
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
-      ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view));
+      asOwner.run(
+          view,
+          () -> ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view)));
     }
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
@@ -124,17 +138,26 @@ final class DdlRows {
           catalog,
           catalog,
           owner);
-      return insertRows(view, sql, arguments, owner);
+      return asOwner.get(view, () -> insertRows(view, sql, arguments, owner));
     }
     return -1;
   }
 
-  /** Returns the tables that were updated in place, which leaves entries in their new indexes. */
-  private Set<Long> backfillColumns(SchemaChange change) {
+  /**
+   * Returns the tables that were updated in place, which leaves entries in their new indexes.
+   *
+   * @param ofIndexes the columns hold the expressions of indexes, and no default of the statement
+   */
+  private Set<Long> backfillColumns(SchemaChange change, boolean ofIndexes) {
     Set<Long> updated = new TreeSet<>();
     for (long table : ColumnBackfill.tables(change)) {
-      if (!new ColumnBackfill(executor, transaction, services.catalog()::newId, change, table)
-          .run()) {
+      ColumnBackfill fill =
+          new ColumnBackfill(executor, transaction, services.catalog()::newId, change, table);
+      boolean copied =
+          ofIndexes
+              ? asOwner.get(transaction.catalog().table(table).orElseThrow(), fill::run)
+              : fill.run();
+      if (!copied) {
         updated.add(table);
       }
     }
@@ -144,6 +167,10 @@ final class DdlRows {
   private void fillInside(SchemaChange.NewIndex index, boolean isEmpty) {
     TableDescriptor table = transaction.catalog().table(index.tableId()).orElseThrow();
     IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
+    asOwner.run(table, () -> fill(table, descriptor, isEmpty));
+  }
+
+  private void fill(TableDescriptor table, IndexDescriptor descriptor, boolean isEmpty) {
     transaction.open().beginStatement();
     if (isEmpty
         && executor

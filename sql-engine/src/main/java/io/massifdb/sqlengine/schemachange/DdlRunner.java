@@ -20,6 +20,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.ReplicationDdl;
@@ -86,7 +87,8 @@ public final class DdlRunner {
     this.contexts = contexts;
     this.dispatcher = new DdlDispatcher(transaction, executor, services);
     this.fences = new DdlFences(session, transaction);
-    this.rows = new DdlRows(services, transaction, executor, contexts);
+    this.rows =
+        new DdlRows(services, transaction, executor, contexts, new OwnerWork(session, transaction));
     this.databaseUse =
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check);
   }
@@ -183,7 +185,7 @@ public final class DdlRunner {
       transaction.change(executor.routines().validated(before, after), List.of());
     }
     planGeneratedColumns(before, after);
-    rows.adapt(change, before, own, knownEmpty);
+    rows.adapt(statement, change, before, own, knownEmpty);
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
   }
 

@@ -118,6 +118,20 @@ public final class Interruption {
     endWaiting.run();
   }
 
+  /** A routine catches a cancellation or timeout. False if the session has to end. */
+  public boolean dismiss() {
+    lock.lock();
+    try {
+      if (mustEnd() || closed) {
+        return false;
+      }
+      reason = null;
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** The session ends, and what it still runs. */
   void close() {
     closed = true;

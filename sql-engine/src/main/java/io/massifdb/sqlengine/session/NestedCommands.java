@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.cursor.CursorCommands;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.nested.NestedStatements;
@@ -19,16 +20,29 @@ record NestedCommands(
     CursorCommands cursors,
     Portals portals,
     RetryUndo round,
-    MessageWriter writer)
+    MessageWriter writer,
+    SessionUser user)
     implements NestedStatements.Commands {
   @Override
   public void run(ParsedStatement parsed, Arguments arguments) {
+    if (user.isRestricted() && outlastsStatement(parsed.statement())) {
+      throw OwnerWork.refused("change the state of the session");
+    }
     if (parsed.statement() instanceof Statement.Prepare
         || parsed.statement() instanceof Statement.Deallocate) {
       round.giveUp();
       transaction.neverRepeat(); // a rollback would not take it back
     }
     runner.runCommand(parsed, arguments, true);
+  }
+
+  private static boolean outlastsStatement(Statement statement) {
+    return statement instanceof Statement.Prepare
+        || statement instanceof Statement.Deallocate
+        || statement instanceof Statement.Discard
+        || statement instanceof Statement.Listen
+        || statement instanceof Statement.Unlisten
+        || (statement instanceof Statement.DeclareCursor cursor && cursor.hold());
   }
 
   @Override

@@ -29,6 +29,7 @@ public final class SessionUser {
   // Each statement asks several times who the user is.
   private String current = "";
   private @Nullable String definer;
+  private boolean restricted;
   private long currentVersion = -1;
 
   private @Nullable Rights rights;
@@ -70,6 +71,21 @@ public final class SessionUser {
     } finally {
       definer = before;
     }
+  }
+
+  /** As {@link #as}, for routines that the session's user has not chosen to call. */
+  public <T> T restrictedAs(String owner, Supplier<T> work) {
+    boolean before = restricted;
+    restricted = true;
+    try {
+      return as(owner, work);
+    } finally {
+      restricted = before;
+    }
+  }
+
+  boolean isRestricted() {
+    return restricted;
   }
 
   private void requireNoDefiner(String setting) {

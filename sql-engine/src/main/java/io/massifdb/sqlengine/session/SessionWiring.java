@@ -203,12 +203,15 @@ final class SessionWiring {
             transaction,
             executor,
             attempts,
-            new NestedCommands(runner, transaction, commit, cursors, portals, round, writer));
+            new NestedCommands(
+                runner, transaction, commit, cursors, portals, round, writer, session.user()));
     var routineCursors =
         new RoutineCursors(transaction, portals, cursors, nested, services::nowMicros);
     resources.routines().register(RoutineBody.SQL, new SqlLanguage(nested, executor));
     resources.connect(
-        nested, new PlPgSql(session, writer, transaction, executor, nested, routineCursors));
+        nested,
+        new PlPgSql(
+            session, writer, transaction, executor, nested, routineCursors, services.clock()));
     copy =
         new CopySubprotocol(
             commit,

@@ -9,6 +9,7 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.QueryBody;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.List;
@@ -30,6 +31,16 @@ public final class SqlBodies {
     }
     List<ParsedStatement> statements = statements(body);
     return statements.size() == 1 && statements.getFirst().statement() instanceof Statement.Query;
+  }
+
+  /// Null unless the body is one query.
+  public static @Nullable QueryExpr soleQuery(RoutineBody body) {
+    List<ParsedStatement> statements = statements(body);
+    return statements.size() == 1
+            && statements.getFirst().asOf() == null
+            && statements.getFirst().statement() instanceof Statement.Query query
+        ? query.node()
+        : null;
   }
 
   /// Null unless the body is a SELECT of one expression without any clause.

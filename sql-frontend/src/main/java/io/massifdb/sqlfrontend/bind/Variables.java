@@ -28,6 +28,11 @@ public interface Variables {
     return Precedence.COLUMN;
   }
 
+  /// False where the statement is bound to learn which objects its own text names.
+  default boolean allowsInlining() {
+    return true;
+  }
+
   /// Rows that the caller will hand to the executor, such as a trigger's transition table.
   default @Nullable StoredRows relation(String name) {
     return null;

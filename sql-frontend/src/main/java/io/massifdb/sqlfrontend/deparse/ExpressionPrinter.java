@@ -67,11 +67,15 @@ final class ExpressionPrinter {
       case Expr.Row it -> row(it, conversions.converted(it));
       case Expr.ArrayOf it ->
           new Printed("ARRAY[" + Printer.list(it.elements(), this::argument) + "]", Shape.CLOSED);
-      case Expr.Field it -> field(it.row(), it.name()).value();
+      case Expr.Field it ->
+          printer.resolutions.meaning(it) != null ? name(it) : field(it.row(), it.name()).value();
       case Expr.Subscript it -> subscript(it);
       case Expr.NamedArgument it ->
           new Printed(Printer.name(it.name()) + " => " + argument(it.value()), Shape.CLOSED);
-      case Expr.Call it -> new CallPrinter(printer, conversions).print(it);
+      case Expr.Call it ->
+          printer.resolutions.meaning(it) != null
+              ? name(it)
+              : new CallPrinter(printer, conversions).print(it);
       case Expr.Parameter it -> parameter(it.index());
       case Expr.Default _, Expr.AllFields _, Expr.WithField _ ->
           throw new AssertionError("the binder refuses it in a definition: " + expression);

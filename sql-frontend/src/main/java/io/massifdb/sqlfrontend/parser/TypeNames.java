@@ -103,10 +103,10 @@ final class TypeNames {
         && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
       return SqlType.named(parts);
     }
-    if (type == null && parts.size() == 1) {
+    if (type == null) {
       return SqlType.named(parts);
     }
-    if (type == null || type.kind().isPolymorphic()) {
+    if (type.kind().isPolymorphic()) {
       throw new SqlException(SqlState.UNDEFINED_OBJECT, "type \"" + name + "\" does not exist")
           .withPosition(in.position(word));
     }

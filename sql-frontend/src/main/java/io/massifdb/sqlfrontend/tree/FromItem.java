@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.tree;
 
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// What stands in FROM.
@@ -25,8 +26,23 @@ public sealed interface FromItem extends Node {
   record Derived(QueryExpr query, boolean lateral, Alias alias, int position) implements FromItem {}
 
   /// One function, or those of ROWS FROM.
-  record Functions(List<Expr> calls, boolean ordinality, @Nullable Alias alias, int position)
-      implements FromItem {}
+  ///
+  /// @param definitions the column definition lists within ROWS FROM, by the places of their calls
+  record Functions(
+      List<Expr> calls,
+      Map<Integer, Alias> definitions,
+      boolean ordinality,
+      @Nullable Alias alias,
+      int position)
+      implements FromItem {
+    public Functions(List<Expr> calls, boolean ordinality, @Nullable Alias alias, int position) {
+      this(calls, Map.of(), ordinality, alias, position);
+    }
+
+    public Functions withDefinitions(Map<Integer, Alias> lists) {
+      return new Functions(calls, Map.copyOf(lists), ordinality, alias, position);
+    }
+  }
 
   /// A CROSS JOIN is an inner one without a condition.
   record Join(

@@ -11,20 +11,25 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `t.f` as the call `f(t.*)`.
+/// `t.f` as the call `f(t.*)`, and `(x).f` as `f(x)`.
 final class ComputedColumns {
   private ComputedColumns() {}
 
   /// Null unless a user's function takes that row.
   static @Nullable Value find(Expr.ColumnRef name, Scope scope) {
+    Expr row = new Expr.Star(name.parts().subList(0, name.parts().size() - 1), name.position());
+    return find(name, name.parts().getLast(), row, scope);
+  }
+
+  /// @param name all that was written
+  static @Nullable Value find(Expr name, String field, Expr row, Scope scope) {
     BindContext context = scope.binding().context();
-    List<String> function = List.of(name.parts().getLast());
+    List<String> function = List.of(field);
     if (CatalogRoutines.visible(
             function, context.catalog(), context.databaseId(), context.searchPath())
         .isEmpty()) {
       return null;
     }
-    Expr row = new Expr.Star(name.parts().subList(0, name.parts().size() - 1), name.position());
     Expr call =
         new Expr.Call(function, List.of(row), Set.of(), List.of(), null, null, name.position());
     try {

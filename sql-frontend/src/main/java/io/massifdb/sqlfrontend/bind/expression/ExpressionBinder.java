@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -81,7 +82,7 @@ public final class ExpressionBinder {
     }
     return switch (expression) {
       case Expr.Literal it -> Constants.literal(it, binding());
-      case Expr.Parameter it -> Constants.parameter(it, binding());
+      case Expr.Parameter it -> new VariableNames(scope).parameter(it);
       case Expr.ColumnRef it -> new ColumnNames(scope).value(it);
       case Expr.Star it -> new ColumnNames(scope).wholeRow(it);
       case Expr.Operator it -> operator(it);
@@ -100,7 +101,7 @@ public final class ExpressionBinder {
       case Expr.Row it -> new RowValues(binding()).anonymous(expand(it.fields()));
       case Expr.ArrayOf it -> Value.of(new ArrayValues(this).constructor(it));
       case Expr.Subscript it -> Value.of(new ArrayValues(this).subscript(it));
-      case Expr.Field it -> new RowValues(binding()).field(bind(it.row()), it.name());
+      case Expr.Field it -> field(it);
       case Expr.WithField it ->
           new RowValues(binding()).withField(bind(it.row()), it.name(), bind(it.value()));
       case Expr.Call it -> Value.of(new FunctionCalls(this).bind(it));
@@ -140,6 +141,16 @@ public final class ExpressionBinder {
             ? builtIn.prefix(operator.symbol(), operands.getFirst(), operator.position())
             : builtIn.binary(
                 operator.symbol(), operands.getFirst(), operands.getLast(), operator.position()));
+  }
+
+  private Value field(Expr.Field field) {
+    Value row = bind(field.row());
+    RowType type = row.type().row();
+    Value computed =
+        type == null || type.indexOf(field.name()) < 0
+            ? ComputedColumns.find(field, field.name(), field.row(), scope)
+            : null;
+    return computed != null ? computed : new RowValues(binding()).field(row, field.name());
   }
 
   private Value cast(Expr.Cast cast) {

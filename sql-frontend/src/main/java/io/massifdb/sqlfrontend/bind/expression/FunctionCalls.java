@@ -3,6 +3,8 @@ package io.massifdb.sqlfrontend.bind.expression;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
@@ -50,9 +52,16 @@ final class FunctionCalls {
 
   RexNode bind(Expr.Call call) {
     RexNode routine = new RoutineCalls(expressions, call).bind(values -> builtIn(call, values));
-    return routine != null
-        ? routine
-        : builtIn(call, expressions.bind(NamedArguments.positional(call)));
+    if (routine != null) {
+      return routine;
+    }
+    Expr spelledOut = SendFunctions.spelledOut(call);
+    if (spelledOut != null) {
+      requirePlain(call);
+      binding.resolutions().noteMeaning(call, spelledOut);
+      return expressions.bind(spelledOut).rex();
+    }
+    return builtIn(call, expressions.bind(NamedArguments.positional(call)));
   }
 
   private RexNode builtIn(Expr.Call call, List<Value> arguments) {
@@ -142,15 +151,26 @@ final class FunctionCalls {
     }
     // The name of a type in place of a function's is a cast: date('2026-01-01').
     SqlType type = arguments.size() == 1 ? SqlType.fromName(name) : null;
-    if (type == null || FunctionLibrary.resolve(name, Value.types(arguments)) != null) {
+    if (type == null) {
       return null;
     }
     Value value = arguments.getFirst();
+    if (!isLiteralOfType(call, value)
+        && FunctionLibrary.resolve(name, Value.types(arguments)) != null) {
+      return null;
+    }
     if (Casts.context(value.type(), type) == null) {
       return null;
     }
     binding.resolutions().noteConversion(value.isUnknown() ? value.source() : null, type);
     return expressions.coercion().explicit(value, type, call.position());
+  }
+
+  /// `hstore('')` is a literal of the type, though several functions of that name could take it.
+  private boolean isLiteralOfType(Expr.Call call, Value argument) {
+    return argument.isUnknown()
+        && argument.source() instanceof Expr.Literal
+        && Each.any(candidates(call), it -> Extension.of(it) == Extension.HSTORE);
   }
 
   static void requirePlain(Expr.Call call) {

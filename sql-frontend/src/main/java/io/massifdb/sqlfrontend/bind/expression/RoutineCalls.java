@@ -232,7 +232,10 @@ final class RoutineCalls {
     if (inlined != null) {
       return inlined;
     }
-    binding.noteRoutine();
+    // FROM knows only later whether it calls the function or inlines it.
+    if (!routine.returnsSet() || expressions.scope().clause() != Clause.FROM_FUNCTION) {
+      binding.noteRoutine();
+    }
     Function function = function(routine, result);
     return routine.returnsSet()
         ? new FunctionCalls(expressions)

@@ -6,6 +6,7 @@ import io.massifdb.sqlfrontend.bind.Variables;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.RoutineUses;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -17,12 +18,22 @@ import org.jspecify.annotations.Nullable;
 /// Resolves names to the [Variables] of a routine. Views and other stored definitions that a
 /// statement reads do not see them.
 final class VariableNames {
+  private final Scope scope;
   private final Binding binding;
   private final Variables variables;
 
   VariableNames(Scope scope) {
+    this.scope = scope;
     this.binding = scope.binding();
     this.variables = scope.variables();
+  }
+
+  /// In a body that is inlined, the argument of its call.
+  Value parameter(Expr.Parameter parameter) {
+    RoutineUses.Inlined body = scope.inlinedQuery();
+    return body == null
+        ? Constants.parameter(parameter, binding)
+        : Inlining.argument(parameter, body, binding);
   }
 
   /// Null when the name means no variable.
@@ -44,7 +55,7 @@ final class VariableNames {
               "column reference \"" + String.join(".", name) + "\" is ambiguous")
           .withDetail("It could refer to either a PL/pgSQL variable or a table column.");
     }
-    Value value = Constants.parameter(new Expr.Parameter(found.parameter(), position), binding);
+    Value value = parameter(new Expr.Parameter(found.parameter(), position));
     for (int i = found.parts(); i < name.size(); i++) {
       RowType row = value.type().row();
       if (row == null || row.indexOf(name.get(i)) < 0) {

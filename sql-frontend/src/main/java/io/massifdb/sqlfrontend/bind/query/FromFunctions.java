@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.query;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -37,9 +38,14 @@ final class FromFunctions {
   /// One function.
   ///
   /// @param set null when it returns none, and `value` is its result
+  /// @param routine null for a built-in function
   /// @param column the name that the function gives its one column, if any
   private record Called(
-      String name, @Nullable String column, Value value, QueryLevel.@Nullable SetUse set) {}
+      String name,
+      @Nullable String column,
+      Value value,
+      QueryLevel.@Nullable SetUse set,
+      @Nullable RoutineDescriptor routine) {}
 
   private final Scope scope;
   private final Binding binding;
@@ -52,8 +58,11 @@ final class FromFunctions {
 
   Source bind(FromItem.Functions item) {
     List<Called> calls = new ArrayList<>();
-    for (Expr call : item.calls()) {
-      separate(defined(call, item)).forEach(each -> calls.add(call(each)));
+    for (int i = 0; i < item.calls().size(); i++) {
+      Expr call = item.calls().get(i);
+      FromItem.Alias own = item.definitions().get(i);
+      separate(own == null ? defined(call, item) : definedAlone(call, own, item))
+          .forEach(each -> calls.add(call(each)));
     }
     FromItem.Alias alias = item.alias();
     String name = alias == null ? calls.getFirst().name() : alias.name();
@@ -84,6 +93,34 @@ final class FromFunctions {
       var _ = FromBinder.withoutTypes(item);
       return function;
     }
+    return defined(call, alias, item);
+  }
+
+  private Expr definedAlone(Expr function, FromItem.Alias columns, FromItem.Functions item) {
+    FromItem.Alias alias = item.alias();
+    if (alias != null && !alias.types().isEmpty()) {
+      throw Errors.at(
+          item.position(),
+          SqlState.SYNTAX_ERROR,
+          "multiple column definition lists are not allowed for the same function");
+    }
+    if (!(function instanceof Expr.Call call) || !takesDefinition(call)) {
+      throw Errors.at(
+          function.position(),
+          SqlState.SYNTAX_ERROR,
+          "a column definition list is only allowed for functions returning \"record\"");
+    }
+    // Other builds of this format version could not read its text.
+    if (binding.resolutions().areKept()) {
+      throw Errors.at(
+          function.position(),
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a column definition list within ROWS FROM is not supported in a stored definition");
+    }
+    return defined(call, columns, item);
+  }
+
+  private Expr defined(Expr.Call call, FromItem.Alias alias, FromItem.Functions item) {
     List<RowType.Field> fields = new ArrayList<>();
     alias
         .columns()
@@ -146,10 +183,10 @@ final class FromFunctions {
     RoutineDescriptor routine = binding.routines().called(call);
     if (routine == null) {
       return new Called(
-          TargetNames.of(call), ResultColumns.single(TargetNames.of(call)), value, set);
+          TargetNames.of(call), ResultColumns.single(TargetNames.of(call)), value, set, null);
     }
     String output = routine.outputs().isEmpty() ? "" : routine.outputs().getFirst().name();
-    return new Called(routine.name(), output.isEmpty() ? null : output, value, set);
+    return new Called(routine.name(), output.isEmpty() ? null : output, value, set, routine);
   }
 
   private void addColumns(Called call, String name, List<Column> columns) {
@@ -165,6 +202,15 @@ final class FromFunctions {
 
   private Rows rows(List<Called> calls, List<Column> columns, boolean ordinality) {
     Called first = calls.getFirst();
+    if (calls.size() == 1 && !ordinality && first.set() != null && first.routine() != null) {
+      Rows inlined = new SetInlining(scope, first.routine(), first.set()).rows(columns);
+      if (inlined != null) {
+        return inlined;
+      }
+    }
+    if (Each.any(calls, it -> it.routine() != null && it.set() != null)) {
+      binding.noteRoutine();
+    }
     if (calls.size() == 1 && first.set() != null) {
       return SetExpansion.scan(null, first.set(), columns, ordinality, scope);
     }

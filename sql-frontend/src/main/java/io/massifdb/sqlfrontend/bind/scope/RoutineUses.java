@@ -5,8 +5,12 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +19,8 @@ public final class RoutineUses {
   private final IdentityHashMap<Expr, RoutineDescriptor> called = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, RowType> definitions = new IdentityHashMap<>();
   private final List<Inlined> inlined = new ArrayList<>();
+  private final Map<QueryLevel, Inlined> queries = new HashMap<>();
+  private final Set<Long> openQueries = new HashSet<>();
   private int expansions;
 
   /// A body that is being bound in the place of its call.
@@ -44,12 +50,33 @@ public final class RoutineUses {
   }
 
   public boolean isInlining(long routineId) {
-    return Each.any(inlined, it -> it.routine().id() == routineId);
+    return openQueries.contains(routineId)
+        || Each.any(inlined, it -> it.routine().id() == routineId);
   }
 
   /// How many bodies were bound so far.
   public int expansions() {
     return expansions;
+  }
+
+  /// How many bodies were bound so far as queries in FROM.
+  public int queries() {
+    return queries.size();
+  }
+
+  /// The body that is bound as a query under this outermost level; null for any other text.
+  @Nullable Inlined queryUnder(QueryLevel root) {
+    return queries.get(root);
+  }
+
+  public <T> T inliningQuery(Inlined body, Scope root, Supplier<T> work) {
+    queries.put(root.level(), body);
+    openQueries.add(body.routine().id());
+    try {
+      return work.get();
+    } finally {
+      openQueries.remove(body.routine().id());
+    }
   }
 
   public <T> T inlining(Inlined body, Supplier<T> work) {

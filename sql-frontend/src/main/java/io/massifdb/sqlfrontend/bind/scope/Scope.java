@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.sqlfrontend.bind.SqlBodies;
 import io.massifdb.sqlfrontend.bind.Variables;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,15 +29,27 @@ public record Scope(
 
   /// Those of the routine in the statement's own text, and none in a definition that it reads.
   public Variables variables() {
-    Variables variables = binding.context().variables();
-    if (variables.equals(Variables.NONE)) {
-      return variables;
+    RoutineUses.Inlined body = inlinedQuery();
+    if (body != null) {
+      return SqlBodies.variables(body.routine());
     }
+    Variables variables = binding.context().variables();
+    return variables.equals(Variables.NONE) || binding.isStatement(outermost())
+        ? variables
+        : Variables.NONE;
+  }
+
+  /// The call of a function in FROM in whose body the scope lies; null elsewhere.
+  public RoutineUses.@Nullable Inlined inlinedQuery() {
+    return binding.routines().queries() == 0 ? null : binding.routines().queryUnder(outermost());
+  }
+
+  private QueryLevel outermost() {
     Scope outermost = this;
     while (outermost.parent != null) {
       outermost = outermost.parent;
     }
-    return binding.isStatement(outermost.level) ? variables : Variables.NONE;
+    return outermost.level;
   }
 
   /// Of a query inside this scope.

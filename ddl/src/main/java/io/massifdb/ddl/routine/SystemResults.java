@@ -1,0 +1,64 @@
+package io.massifdb.ddl.routine;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.routine.RoutineBody;
+import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.UserType;
+import io.massifdb.sqlfrontend.system.SystemColumn;
+import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A system table has no row type that a signature could keep. So an SQL function that returns its
+/// rows, as monitoring tools define for `pg_stat_activity`, gets an output for each column.
+final class SystemResults {
+  private SystemResults() {}
+
+  /// The same statement unless it returns such rows.
+  static RoutineChange.Create spelledOut(RoutineChange.Create create, DdlContext context) {
+    RoutineChange.TypeName result = create.result();
+    // In PL/pgSQL the outputs would be variables, and compete with the table's columns.
+    if (result == null
+        || !create.body().language().equals(RoutineBody.SQL)
+        || Each.any(create.parameters(), it -> it.mode() != null && it.mode().isOutput())
+        || !(result.type().user() instanceof UserType.Name name)) {
+      return create;
+    }
+    SystemTable table = table(name.parts(), context);
+    if (table == null) {
+      return create;
+    }
+    RoutineParameter.Mode mode =
+        create.returnsSet() ? RoutineParameter.Mode.TABLE : RoutineParameter.Mode.OUT;
+    List<RoutineChange.Parameter> parameters = new ArrayList<>(create.parameters());
+    for (SystemColumn column : table.columns()) {
+      RoutineChange.TypeName type = new RoutineChange.TypeName(column.type(), List.of());
+      parameters.add(new RoutineChange.Parameter(column.name(), mode, type, null));
+    }
+    return new RoutineChange.Create(
+        create.word(),
+        create.orReplace(),
+        create.name(),
+        parameters,
+        null,
+        create.returnsSet(),
+        create.body(),
+        create.options());
+  }
+
+  /// Null also when a user's type or table has the name.
+  private static @Nullable SystemTable table(List<String> name, DdlContext context) {
+    if (CatalogNames.relation(name, context.catalog(), context.databaseId(), context.searchPath())
+        .isPresent()) {
+      return null;
+    }
+    String schema = name.size() > 1 ? name.get(name.size() - 2) : SystemSchemas.PG_CATALOG;
+    return SystemTables.standard().find(schema, name.getLast()).orElse(null);
+  }
+}

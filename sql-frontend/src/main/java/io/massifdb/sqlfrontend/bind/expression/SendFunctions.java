@@ -1,0 +1,53 @@
+package io.massifdb.sqlfrontend.bind.expression;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The binary forms of integers and UUIDs, from which applications put together time-ordered ids.
+/// They are written out over other functions, so that every node understands a definition that uses
+/// one.
+final class SendFunctions {
+  private SendFunctions() {}
+
+  /// Null for any other call.
+  static @Nullable Expr spelledOut(Expr.Call call) {
+    List<String> name = call.name();
+    if (call.arguments().size() != 1
+        || (name.size() > 1 && !name.get(name.size() - 2).equals(SystemSchemas.PG_CATALOG))) {
+      return null;
+    }
+    Expr value = call.arguments().getFirst();
+    Expr digits =
+        switch (call.simpleName()) {
+          case "int2send" -> digits(value, SqlType.INT2, Short.BYTES);
+          case "int4send" -> digits(value, SqlType.INT4, Integer.BYTES);
+          case "int8send" -> digits(value, SqlType.INT8, Long.BYTES);
+          case "uuid_send" ->
+              call("replace", cast(cast(value, SqlType.UUID), SqlType.TEXT), text("-"), text(""));
+          default -> null;
+        };
+    return digits == null ? null : call("decode", digits, text("hex"));
+  }
+
+  /// In two's complement.
+  private static Expr digits(Expr number, SqlType type, int bytes) {
+    Expr hex = call("to_hex", cast(cast(number, type), SqlType.INT8));
+    Expr padded = call("lpad", hex, Expr.Literal.integer(2 * Long.BYTES, 0), text("0"));
+    return call("right", padded, Expr.Literal.integer(2L * bytes, 0));
+  }
+
+  private static Expr call(String name, Expr... arguments) {
+    return Expr.Call.of(name, List.of(arguments), 0);
+  }
+
+  private static Expr cast(Expr value, SqlType type) {
+    return new Expr.Cast(value, type, value.position());
+  }
+
+  private static Expr text(String value) {
+    return Expr.Literal.string(value, 0);
+  }
+}
