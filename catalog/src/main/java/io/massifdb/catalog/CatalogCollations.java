@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Looks up collations. Their names are unique in a database, so that a stored definition needs no
-/// schema to mean one.
+/// Looks up collations. Those of one name in several schemas have the same rules, so that a stored
+/// definition needs no schema to mean one.
 public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
   /// A collation of a user's, and where it is.
   public record Found(SchemaDescriptor schema, DefinedCollation defined) {
@@ -32,7 +32,19 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
   }
 
   public Optional<Found> defined(String name) {
-    return all().stream().filter(it -> it.defined().name().equals(name)).findFirst();
+    return namesakes(name).stream().findFirst();
+  }
+
+  /// The one of this schema if there are several.
+  public Optional<Found> defined(String name, long schemaId) {
+    return namesakes(name).stream()
+        .filter(it -> it.schema().id() == schemaId)
+        .findFirst()
+        .or(() -> defined(name));
+  }
+
+  public List<Found> namesakes(String name) {
+    return all().stream().filter(it -> it.defined().name().equals(name)).toList();
   }
 
   /// 42704 when there is none.
@@ -53,12 +65,17 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
 
   /// The `pg_collation.oid` of a type's collation; `otherwise` when it has none of ICU's.
   public long oid(SqlType type, long otherwise) {
+    return oid(type, 0, otherwise);
+  }
+
+  /// The same for a column of a relation in this schema.
+  public long oid(SqlType type, long schemaId, long otherwise) {
     Collation collation = type.collation();
     if (collation == null) {
       return otherwise;
     }
     BuiltInCollations.Entry builtIn = BuiltInCollations.icu(collation.name());
-    return defined(collation.name())
+    return defined(collation.name(), schemaId)
         .map(it -> it.defined().id())
         .orElse(builtIn == null ? otherwise : builtIn.oid());
   }

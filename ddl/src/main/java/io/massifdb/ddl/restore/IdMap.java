@@ -48,6 +48,10 @@ public record IdMap(List<Long> renumbered, long first, SortedMap<Long, Long> exi
     return new IdMap(renumbered, newFirst, existing);
   }
 
+  boolean isRenumbered(long old) {
+    return Collections.binarySearch(renumbered, old) >= 0;
+  }
+
   public boolean exists(long old) {
     return existing.containsKey(old);
   }

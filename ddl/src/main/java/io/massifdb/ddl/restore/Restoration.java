@@ -59,7 +59,15 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
         requireUsable(old, wanted, selection, target);
         if (wanted instanceof SchemaDescriptor schema) {
           catalog = RestoredCollations.added(schema, catalog);
+        } else if (wanted instanceof DatabaseDescriptor database) {
+          catalog = RestoredInstallations.added(database, catalog);
         }
+      } else if (!ids.isRenumbered(old.id())) {
+        throw new SqlException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "the restore was begun by another release, which chose other objects",
+            null,
+            "Run it again.");
       } else {
         Descriptor added = adapted(renumbering.of(roles.within(old)), selection.request());
         if (added instanceof SchemaDescriptor schema) {

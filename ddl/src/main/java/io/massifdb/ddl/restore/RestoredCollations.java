@@ -14,12 +14,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The collations that restored tables bring into a database, where their names are unique. */
+/** The collations that restored tables bring into a database. */
 final class RestoredCollations {
   private RestoredCollations() {}
 
   /** The schema with only those of its collations that the relations use. */
-  static SchemaDescriptor usedBy(Collection<Relation> relations, SchemaDescriptor schema) {
+  static SchemaDescriptor usedBy(
+      Collection<Relation> relations, SchemaDescriptor schema, CatalogSnapshot source) {
+    CatalogCollations known = new CatalogCollations(source, schema.databaseId());
     return schema.collations().isEmpty()
         ? schema
         : schema.withCollations(
@@ -29,27 +31,33 @@ final class RestoredCollations {
                     relations.stream()
                         .anyMatch(it ->
                             it.databaseId() == schema.databaseId()
-                                && CollationUses.uses(it, defined.collation()))));
+                                && CollationUses.uses(it, defined.collation())
+                                && known
+                                    .defined(defined.name(), it.schemaId())
+                                    .orElseThrow()
+                                    .defined()
+                                    .equals(defined))));
   }
 
   /**
-   * Those of a restored schema's collations that the database lacks.
+   * Those of a restored schema's collations that the schema which stands for it lacks.
    *
-   * @throws SqlException 42710 if it has one with other rules
+   * @throws SqlException 42710 if the database has one with other rules
    */
   static List<DefinedCollation> lacking(SchemaDescriptor restored, CatalogSnapshot target) {
     CatalogCollations known = new CatalogCollations(target, restored.databaseId());
     List<DefinedCollation> lacking = new ArrayList<>();
     for (DefinedCollation wanted : restored.collations()) {
-      CatalogCollations.Found present = known.defined(wanted.name()).orElse(null);
-      if (present == null) {
-        lacking.add(wanted);
-      } else if (!present.defined().collation().equals(wanted.collation())) {
+      CatalogCollations.Found present = known.defined(wanted.name(), restored.id()).orElse(null);
+      if (present != null && !present.defined().collation().equals(wanted.collation())) {
         throw new SqlException(
             SqlState.DUPLICATE_OBJECT,
             "collation \"" + wanted.name() + "\" already exists with another definition",
             null,
             "Restore into another database WITH into_db.");
+      }
+      if (present == null || present.schema().id() != restored.id()) {
+        lacking.add(wanted);
       }
     }
     return lacking;

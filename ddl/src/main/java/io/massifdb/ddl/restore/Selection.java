@@ -68,15 +68,18 @@ public record Selection(
     Set<Long> parents = new TreeSet<>();
     relations.values().forEach(it -> parents.addAll(List.of(it.databaseId(), it.schemaId())));
     List<SchemaDescriptor> schemas = List.copyOf(source.schemas());
+    List<DatabaseDescriptor> databases = List.copyOf(source.databases());
     if (request.isOfTables()) {
-      schemas = Each.map(schemas, it -> RestoredCollations.usedBy(relations.values(), it));
+      databases = Each.map(databases, it -> RestoredInstallations.usedBy(relations.values(), it));
+      databases.forEach(it -> parents.addAll(RestoredInstallations.schemas(it)));
+      schemas = Each.map(schemas, it -> RestoredCollations.usedBy(relations.values(), it, source));
       schemas.stream().filter(it -> !it.collations().isEmpty()).forEach(it -> parents.add(it.id()));
     }
     LongPredicate whole = id -> request.isOfCluster() || ids.contains(id);
     CatalogSnapshot chosen =
         CatalogSnapshot.of(
             0,
-            Each.filter(source.databases(), it -> whole.test(it.id()) || parents.contains(it.id())),
+            Each.filter(databases, it -> whole.test(it.id()) || parents.contains(it.id())),
             Each.filter(
                 schemas,
                 it ->

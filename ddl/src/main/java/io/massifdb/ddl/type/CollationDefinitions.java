@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /** CREATE, ALTER and DROP COLLATION. */
 public final class CollationDefinitions {
@@ -39,15 +40,23 @@ public final class CollationDefinitions {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     Collation collation = collation(name, create.options(), context);
-    if (known(context).defined(name).isPresent() || BuiltInCollations.find(name) != null) {
+    Found namesake = known(context).defined(name, schema.id()).orElse(null);
+    boolean elsewhere = namesake != null && namesake.schema().id() != schema.id();
+    boolean copy =
+        namesake != null && elsewhere && namesake.defined().collation().equals(collation);
+    if (!copy && (namesake != null || BuiltInCollations.find(name) != null)) {
       String text = "collation \"" + name + "\" already exists";
       if (create.ifNotExists()) {
         return SchemaChange.nothing(
             context.catalog(), SqlState.DUPLICATE_OBJECT.code(), text + ", skipping");
       }
       // A name of ours that the user's PostgreSQL did not have, such as de_DE.
-      if (known(context).defined(name).isPresent() || BuiltInCollations.isByCodePoints(name)) {
-        throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
+      if (namesake != null || BuiltInCollations.isByCodePoints(name)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            text,
+            null,
+            elsewhere ? "Collations of one name must have the same rules in all schemas." : null);
       }
     }
     DefinedCollation defined =
@@ -127,6 +136,12 @@ public final class CollationDefinitions {
     DdlContext without = context.with(without(found, context.catalog()));
     SchemaDescriptor target =
         without.targetSchema(newSchema.plus(found.defined().name(), newSchema.getParserPosition()));
+    if (Each.any(target.collations(), it -> it.name().equals(found.defined().name()))) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "collation \"%s\" already exists in schema \"%s\""
+              .formatted(found.defined().name(), target.name()));
+    }
     return SchemaChange.of(with(found.defined(), target, without.catalog()));
   }
 
@@ -137,12 +152,11 @@ public final class CollationDefinitions {
     }
     DefinedCollation old = found.defined();
     Collation rules = old.collation();
-    for (Relation relation : context.catalog().relations()) {
-      if (relation.databaseId() == context.databaseId() && CollationUses.uses(relation, rules)) {
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "cannot rename collation " + old.name() + " because " + relation.name() + " uses it");
-      }
+    Relation user = user(found, context.catalog());
+    if (user != null) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot rename collation " + old.name() + " because " + user.name() + " uses it");
     }
     CatalogSnapshot rest = without(found, context.catalog());
     Collation renamed =
@@ -186,7 +200,7 @@ public final class CollationDefinitions {
                     "collation \"" + last(name) + "\" does not exist, skipping"));
         continue;
       }
-      requireUnused(found.defined(), drop.cascade(), now.catalog(), now.databaseId());
+      requireUnused(found, drop.cascade(), now.catalog());
       change = change.then(SchemaChange.of(without(found, now.catalog())));
     }
     return change;
@@ -203,30 +217,45 @@ public final class CollationDefinitions {
             "collation " + defined.name() + " depends on schema " + schema.name(),
             "Use DROP ... CASCADE to drop the dependent objects too.");
       }
-      requireUnused(defined, true, catalog, schema.databaseId());
+      requireUnused(new Found(schema, defined), true, catalog);
     }
   }
 
-  private static void requireUnused(
-      DefinedCollation defined, boolean cascade, CatalogSnapshot catalog, long databaseId) {
-    for (Relation relation : catalog.relations()) {
-      if (relation.databaseId() == databaseId
-          && CollationUses.uses(relation, defined.collation())) {
-        throw new SqlException(
-            cascade ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-            "cannot drop collation " + defined.name() + " because other objects depend on it",
-            relation.name() + " depends on collation " + defined.name(),
-            "Drop or alter the dependent objects first: CASCADE does not drop what uses a"
-                + " collation.");
-      }
+  private static void requireUnused(Found found, boolean cascade, CatalogSnapshot catalog) {
+    Relation user = user(found, catalog);
+    if (user != null) {
+      String name = found.defined().name();
+      throw new SqlException(
+          cascade ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "cannot drop collation " + name + " because other objects depend on it",
+          user.name() + " depends on collation " + name,
+          "Drop or alter the dependent objects first: CASCADE does not drop what uses a"
+              + " collation.");
     }
+  }
+
+  /** A relation that needs it. A namesake serves those of other schemas as well. */
+  private static @Nullable Relation user(Found found, CatalogSnapshot catalog) {
+    SchemaDescriptor home = found.schema();
+    boolean only =
+        new CatalogCollations(catalog, home.databaseId()).namesakes(found.defined().name()).size()
+            == 1;
+    return catalog.relations().stream()
+        .filter(it -> only ? it.databaseId() == home.databaseId() : it.schemaId() == home.id())
+        .filter(it -> CollationUses.uses(it, found.defined().collation()))
+        .findFirst()
+        .orElse(null);
   }
 
   /** The user's collation of that name. */
   public static Optional<Found> find(SqlIdentifier name, DdlContext context) {
-    return known(context)
-        .defined(last(name))
-        .filter(it -> name.isSimple() || it.schema().name().equals(last(name.skipLast(1))));
+    List<Found> namesakes = known(context).namesakes(last(name));
+    List<String> schemas = name.isSimple() ? context.searchPath() : List.of(last(name.skipLast(1)));
+    return schemas.stream()
+        .flatMap(schema -> namesakes.stream().filter(it -> it.schema().name().equals(schema)))
+        .findFirst()
+        .or(() ->
+            namesakes.stream().filter(_ -> name.isSimple() && namesakes.size() == 1).findAny());
   }
 
   private static CatalogCollations known(DdlContext context) {

@@ -3,6 +3,7 @@ package io.massifdb.server.embedded;
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +64,40 @@ class TypedObjectsTest {
               .isEqualTo(Types.STRUCT);
         }
       }
+    }
+  }
+
+  @Test
+  void aRestoredTableBringsWhatItNeedsOfExtensionsAndTextSearch() throws SQLException {
+    try (Connection first = CLUSTER.connect(0)) {
+      run(first, "CREATE DATABASE library", "CREATE DATABASE bare", "CREATE DATABASE taken");
+    }
+    String restore =
+        "RESTORE TABLE library.public.book FROM LATEST IN '" + folder + "' WITH into_db = ";
+    try (Connection library = CLUSTER.connect(0, "massif", "library");
+        Connection bare = CLUSTER.connect(0, "massif", "bare");
+        Connection taken = CLUSTER.connect(0, "massif", "taken")) {
+      run(
+          library,
+          "CREATE SCHEMA x",
+          "CREATE EXTENSION unaccent SCHEMA x",
+          "CREATE EXTENSION hstore",
+          "CREATE TEXT SEARCH CONFIGURATION x.fr (COPY = french)",
+          "ALTER TEXT SEARCH CONFIGURATION x.fr ALTER MAPPING FOR word WITH x.unaccent, french_stem",
+          "CREATE FUNCTION alike(text, text) RETURNS bool IMMUTABLE RETURN lower($1) = lower($2)",
+          "CREATE OPERATOR === (leftarg = text, rightarg = text, function = alike)",
+          "CREATE TABLE book (title text CHECK (NOT title === 'none'),"
+              + " words tsvector GENERATED ALWAYS AS (to_tsvector('x.fr', title)) STORED)",
+          "BACKUP DATABASE library INTO '" + folder + "'",
+          restore + "'bare'");
+      assertThat(rows(bare, "INSERT INTO book VALUES ('Hôtels') RETURNING words, title === 'hôtels'"))
+          .containsExactly("'hotel':1|t");
+      assertThat(rows(bare, "SELECT extname FROM pg_extension WHERE extname IN ('unaccent', 'hstore')"))
+          .containsExactly("unaccent");
+
+      run(taken, "CREATE SCHEMA x", "CREATE TEXT SEARCH CONFIGURATION x.fr (COPY = simple)");
+      assertThatThrownBy(() -> run(library, restore + "'taken'"))
+          .hasMessageContaining("text search configuration fr cannot be restored");
     }
   }
 

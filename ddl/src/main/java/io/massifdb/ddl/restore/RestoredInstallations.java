@@ -1,0 +1,113 @@
+package io.massifdb.ddl.restore;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.extension.DefinedConfiguration;
+import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The extensions and the objects of text search that restored tables bring into a database. */
+final class RestoredInstallations {
+  private RestoredInstallations() {}
+
+  /** The database with only those that its relations among the given ones need. */
+  static DatabaseDescriptor usedBy(Collection<Relation> all, DatabaseDescriptor database) {
+    List<Relation> relations = all.stream().filter(it -> it.databaseId() == database.id()).toList();
+    Installations installed = database.installations();
+    List<SearchObject> named =
+        Each.filter(
+            installed.searchObjects(), object -> Each.any(relations, it -> mayName(it, object)));
+    List<SearchObject> objects =
+        Each.filter(
+            installed.searchObjects(),
+            object -> named.contains(object) || Each.any(named, it -> maps(it, object)));
+    List<InstalledExtension> extensions =
+        Each.filter(
+            installed.extensions(),
+            each ->
+                Each.any(relations, it -> ExtensionUses.uses(it, each.extension()))
+                    || Each.any(objects, it -> ExtensionUses.uses(it, each.extension())));
+    return database.withInstallations(new Installations(extensions, objects));
+  }
+
+  /** The rows of a column of type {@code regconfig} may name any configuration. */
+  private static boolean mayName(Relation relation, SearchObject object) {
+    return Each.any(Definition.of(relation), it -> ExtensionUses.uses(it, object))
+        || (relation instanceof TableDescriptor table
+            && Each.any(table.visibleColumns(), it -> holds(it.type(), object.kind().reference())));
+  }
+
+  private static boolean holds(SqlType type, TypeKind kind) {
+    return type.kind() == kind || Each.any(TypeParts.of(type), it -> holds(it, kind));
+  }
+
+  private static boolean maps(SearchObject user, SearchObject dictionary) {
+    return user instanceof DefinedConfiguration it
+        && it.configuration().uses(each -> each.oid() == dictionary.oid());
+  }
+
+  /** The ids of the schemas in which a database has them. */
+  static List<Long> schemas(DatabaseDescriptor database) {
+    Installations all = database.installations();
+    return Stream.concat(
+            all.extensions().stream().map(InstalledExtension::schemaId),
+            all.searchObjects().stream().map(SearchObject::schemaId))
+        .toList();
+  }
+
+  /**
+   * With what it lacks added to the database that stands for the restored one.
+   *
+   * @throws SqlException 42710 if another object has the name or the oid of one of text search
+   */
+  static CatalogSnapshot added(DatabaseDescriptor restored, CatalogSnapshot target) {
+    DatabaseDescriptor database = target.database(restored.id()).orElseThrow();
+    Installations all = database.installations();
+    for (InstalledExtension wanted : restored.installations().extensions()) {
+      if (all.find(wanted.extension()) == null) {
+        all = all.with(wanted);
+      }
+    }
+    for (SearchObject wanted : restored.installations().searchObjects()) {
+      SearchObject present = all.find(wanted.oid());
+      if (present == null ? isNameTaken(wanted, all) : !standsFor(present, wanted)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            wanted.description() + " cannot be restored: another object has its name or its oid",
+            null,
+            "Restore into another database WITH into_db.");
+      }
+      all = present == null ? all.with(wanted) : all;
+    }
+    return all.equals(database.installations())
+        ? target
+        : target.with(database.withInstallations(all));
+  }
+
+  private static boolean isNameTaken(SearchObject wanted, Installations all) {
+    return Each.any(
+        all.searchObjects(), it -> isNamesake(it, wanted) && it.schemaId() == wanted.schemaId());
+  }
+
+  /** It may have been renamed or changed since the backup. */
+  private static boolean standsFor(SearchObject present, SearchObject wanted) {
+    return isNamesake(present, wanted) || present.equals(wanted.with(present.header()));
+  }
+
+  private static boolean isNamesake(SearchObject one, SearchObject other) {
+    return one.kind() == other.kind() && one.name().equals(other.name());
+  }
+}
