@@ -26,3 +26,4 @@ SELECT x.id, y.id, x.b && y.b, x.b @> y.b, x.b << y.b, x.b &< y.b, x.b <<| y.b, 
 SELECT x.id, y.id FROM areas x JOIN areas y ON x.b = y.b ORDER BY 1, 2;
 SELECT id FROM areas WHERE b IN ('(0,0),(1,1)', '(0,0),(7,7)') ORDER BY id;
 DROP TABLE places, areas;
+SELECT '(0,0)(1,2)'::box, '[(0,0) (1,2)]'::lseg;

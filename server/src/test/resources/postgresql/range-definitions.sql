@@ -59,3 +59,13 @@ SELECT column_name FROM information_schema.columns WHERE table_name = 'shops' OR
 DROP TABLE shops CASCADE;
 DROP TYPE hours, wordrange, steps, spans;
 SELECT count(*) FROM pg_type WHERE typtype IN ('r', 'm');
+CREATE SCHEMA apart;
+CREATE TYPE apart.span AS RANGE (subtype = float8, multirange_type_name = public.spread);
+CREATE TABLE spreads (s spread DEFAULT apart.spread(apart.span(1, 2)));
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'spreads'::regclass;
+INSERT INTO spreads DEFAULT VALUES RETURNING s::text;
+DROP TABLE spreads;
+DROP SCHEMA apart CASCADE;
+CREATE AGGREGATE hull(anyrange) (stype = anyrange, sfunc = range_merge);
+SELECT hull(r) FROM (VALUES (numrange(1, 2)), (NULL), (numrange(5, 6))) v (r);
+DROP AGGREGATE hull(anyrange);

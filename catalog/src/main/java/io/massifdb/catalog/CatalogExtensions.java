@@ -7,6 +7,8 @@ import io.massifdb.catalog.extension.DefinedDictionary;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
 import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.search.Configuration;
@@ -106,6 +108,23 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
                 instanceof DefinedConfiguration it
         ? it.configuration()
         : builtIn;
+  }
+
+  /// The value of `default_text_search_config` for a name: with its schema, so that it outlasts a
+  /// change of the search path.
+  ///
+  /// @throws SqlException 22023 if there is no such configuration
+  public String defaultConfiguration(String name, List<String> searchPath) {
+    Configuration found =
+        name.isBlank() ? null : configuration(Quoting.parseIdentifier(name), searchPath);
+    if (found == null) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "invalid value for parameter \"" + Configurations.SETTING + "\": \"" + name + "\"");
+    }
+    SearchObject defined = installations().find(found.oid());
+    String schema = defined == null ? SystemSchemas.PG_CATALOG : schemaName(defined.schemaId());
+    return Quoting.identifier(schema) + "." + Quoting.identifier(found.name());
   }
 
   /// The dictionary, built in or a user's, that a name means.

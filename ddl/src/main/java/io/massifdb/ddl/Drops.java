@@ -36,7 +36,7 @@ public final class Drops {
             .flatMap(name -> context.findRelation(name).stream())
             .map(Relation::id)
             .collect(toSet());
-    SchemaChange change = SchemaChange.of(context.catalog());
+    SchemaChange change = SchemaChange.of(withSchemasEmptied(statement, context));
     for (SqlIdentifier name : statement.names()) {
       DdlContext next = context.with(change.catalog());
       if (context
@@ -50,6 +50,21 @@ public final class Drops {
       }
     }
     return statement.cascade() ? Cascades.told(change, leaving, context) : change;
+  }
+
+  /** The tables of one schema may need the extensions and collations of another that goes too. */
+  private static CatalogSnapshot withSchemasEmptied(Statement.Drop statement, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    if (statement.kind() == ObjectKind.SCHEMA && statement.cascade()) {
+      for (SqlIdentifier name : statement.names()) {
+        SchemaDescriptor schema = catalog.schema(context.databaseId(), last(name)).orElse(null);
+        if (schema != null) {
+          context.requireOwner(schema);
+          catalog = withoutMembers(schema, true, context.with(catalog));
+        }
+      }
+    }
+    return catalog;
   }
 
   private static SchemaChange drop(
@@ -164,7 +179,17 @@ public final class Drops {
   /** Without a schema and, if asked for, what is in it. */
   public static CatalogSnapshot withoutSchema(
       SchemaDescriptor schema, boolean cascade, DdlContext context) {
-    CatalogSnapshot catalog = ExtensionDrops.withoutThoseIn(schema, cascade, context);
+    // Tables first: an extension cannot take a column of a primary key along.
+    CatalogSnapshot catalog =
+        ExtensionDrops.withoutThoseIn(
+            schema, cascade, context.with(withoutMembers(schema, cascade, context)));
+    CollationDefinitions.requireDroppable(schema, cascade, catalog);
+    return DefaultGrants.withoutSchema(catalog.withoutSchema(schema.id()), schema);
+  }
+
+  private static CatalogSnapshot withoutMembers(
+      SchemaDescriptor schema, boolean cascade, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
     List<Relation> members = new ArrayList<>(catalog.relationsIn(schema.id()));
     members.addAll(catalog.routinesIn(schema.id()));
     if (!members.isEmpty() && !cascade) {
@@ -179,8 +204,7 @@ public final class Drops {
         catalog = Dependencies.withoutRelation(member, true, context.with(catalog));
       }
     }
-    CollationDefinitions.requireDroppable(schema, cascade, catalog);
-    return DefaultGrants.withoutSchema(catalog.withoutSchema(schema.id()), schema);
+    return catalog;
   }
 
   private static SchemaChange dropDatabase(

@@ -12,6 +12,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.DictionaryTemplate;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -59,13 +60,19 @@ public final class ExtensionUses {
     return CatalogExtensions.of(type).anyMatch(extension::equals);
   }
 
+  /// The row type of a table outlasts the columns that it loses.
+  private static boolean names(SqlType type, Extension extension) {
+    RowType row = (type.isArray() ? type.elementType() : type).row();
+    return (row == null || !row.isOfTable()) && uses(type, extension);
+  }
+
   /// Whether the object has a column, a value, a definition or an index of the extension's.
   public static boolean uses(Relation object, Extension extension) {
     return Each.any(Definition.of(object), it -> uses(it, extension))
         || (object instanceof TypeDescriptor type && uses(type.type(), extension))
         || (object instanceof RoutineDescriptor routine
-            && (uses(routine.result(), extension)
-                || Each.any(routine.parameters(), it -> uses(it.type(), extension))))
+            && (names(routine.result(), extension)
+                || Each.any(routine.parameters(), it -> names(it.type(), extension))))
         || (object instanceof TableDescriptor table
             && (Each.any(table.visibleColumns(), it -> uses(it.type(), extension))
                 || !indexes(table, extension).isEmpty()));

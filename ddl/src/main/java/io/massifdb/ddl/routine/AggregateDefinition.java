@@ -5,7 +5,6 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.AggregateParts;
 import io.massifdb.catalog.routine.AggregateParts.Support;
-import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.catalog.routine.RoutineParameter;
@@ -155,10 +154,11 @@ final class AggregateDefinition {
 
   /// A type that can stand for a polymorphic one.
   private static SqlType sample(SqlType type) {
-    return !type.kind().isPolymorphic()
-        ? type
-        : CatalogRoutines.variadicElement(type) == null
-            ? SqlType.INT4
-            : SqlType.array(SqlType.INT4);
+    return switch (type.kind()) {
+      case ANYRANGE, ANYCOMPATIBLERANGE -> SqlType.of(TypeKind.INT4RANGE);
+      case ANYMULTIRANGE, ANYCOMPATIBLEMULTIRANGE -> SqlType.of(TypeKind.INT4MULTIRANGE);
+      case ANYARRAY, ANYCOMPATIBLEARRAY -> SqlType.array(SqlType.INT4);
+      default -> type.kind().isPolymorphic() ? SqlType.INT4 : type;
+    };
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.expression.geometry;
 
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -71,11 +72,13 @@ final class ShapeParser {
   private List<Point> points() {
     open = accept('[');
     boolean enclosed = open || acceptOuterParenthesis(true);
+    // Between just two the comma may be left out.
+    boolean hasTwoPoints = type.kind() != TypeKind.PATH && type.kind() != TypeKind.POLYGON;
     List<Point> points = new ArrayList<>();
     do {
       Headroom.requireNext(points.size());
       points.add(point());
-    } while (accept(','));
+    } while (accept(',') || (hasTwoPoints && peek() == '('));
     require(!enclosed || accept(open ? ']' : ')'));
     return points;
   }

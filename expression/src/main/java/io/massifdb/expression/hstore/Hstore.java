@@ -2,6 +2,8 @@ package io.massifdb.expression.hstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Collections;
+import java.nio.ByteBuffer;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteReader;
@@ -29,6 +31,22 @@ public final class Hstore {
 
   static Map<String, @Nullable String> of(byte[] datum) {
     return read(new ByteReader(datum), TextEncoding.UTF8);
+  }
+
+  /// The pair of one key, if there is any; the others are not decoded.
+  static Map<String, @Nullable String> partOf(byte[] datum, String key) {
+    byte[] wanted = key.getBytes(UTF_8);
+    ByteBuffer in = ByteBuffer.wrap(datum);
+    for (int count = in.getInt(); count > 0; count--) {
+      int keyEnd = in.getInt() + in.position();
+      boolean found = Arrays.equals(datum, in.position(), keyEnd, wanted, 0, wanted.length);
+      int length = in.position(keyEnd).getInt();
+      if (found) {
+        return Collections.singletonMap(key, length < 0 ? null : new String(datum, in.position(), length, UTF_8));
+      }
+      in.position(in.position() + Math.max(0, length));
+    }
+    return Map.of();
   }
 
   static byte[] datum(Map<String, @Nullable String> pairs) {

@@ -55,6 +55,11 @@ public final class HstoreFunctions {
     return a[index] == null ? new HashMap<>() : Hstore.of(bytes(a, index));
   }
 
+  /// Of the first argument, the pair whose key is the second.
+  private static Map<String, @Nullable String> pair(@Nullable Object[] a) {
+    return Hstore.partOf(bytes(a, 0), text(a, 1));
+  }
+
   private static List<@Nullable Object> keys(@Nullable Object[] a) {
     return array(a, 1).values();
   }
@@ -139,7 +144,7 @@ public final class HstoreFunctions {
         "?",
         "exist",
         "(hstore,text) bool",
-        (a, _) -> pairs(a, 0).containsKey(text(a, 1)));
+        (a, _) -> pair(a).containsKey(text(a, 1)));
     both(
         registry,
         "?|",
@@ -169,7 +174,7 @@ public final class HstoreFunctions {
         "isdefined",
         "defined",
         "(hstore,text) bool",
-        (a, _) -> pairs(a, 0).get(text(a, 1)) != null);
+        (a, _) -> pair(a).get(text(a, 1)) != null);
   }
 
   private static void registerChanges(FunctionRegistry registry) {
@@ -213,7 +218,7 @@ public final class HstoreFunctions {
   }
 
   private static void registerParts(FunctionRegistry registry) {
-    both(registry, "->", "fetchval", "(hstore,text) text", (a, _) -> pairs(a, 0).get(text(a, 1)));
+    both(registry, "->", "fetchval", "(hstore,text) text", (a, _) -> pair(a).get(text(a, 1)));
     both(
         registry,
         "->",

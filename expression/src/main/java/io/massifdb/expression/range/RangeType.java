@@ -252,7 +252,7 @@ public final class RangeType implements DataType {
       return datum(received(in, encoding));
     }
     List<Range> ranges = new ArrayList<>();
-    for (int count = in.readInt(); count > 0; count--) {
+    for (long count = Integer.toUnsignedLong(in.readInt()); count > 0; count--) {
       ranges.add(received(new ByteReader(in.readBytes(in.readInt())), encoding));
     }
     return datum(RangeSets.of(ranges));

@@ -81,7 +81,16 @@ public final class TsQueryType implements DataType {
 
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
-    return (in.readInt() == 0 ? new TsQuery.Empty() : node(in, encoding, 0)).datum();
+    int count = in.readInt();
+    TsQuery query = count == 0 ? new TsQuery.Empty() : node(in, encoding, 0);
+    if (query.nodes().size() != count) {
+      throw malformed();
+    }
+    return query.datum();
+  }
+
+  private static SqlException malformed() {
+    return new SqlException(SqlState.INVALID_BINARY_REPRESENTATION, "malformed tsquery");
   }
 
   private static TsQuery node(ByteReader in, TextEncoding encoding, int depth) {
@@ -92,7 +101,7 @@ public final class TsQueryType implements DataType {
       return new Term(LexemeScanner.receive(in, encoding), code, prefix);
     }
     if (kind != 2 || code < 1 || code > 4 || depth > Limits.NESTING) {
-      throw new SqlException(SqlState.INVALID_BINARY_REPRESENTATION, "malformed tsquery");
+      throw malformed();
     }
     Operator operator = Operator.values()[code - 1];
     int distance = operator == Operator.PHRASE ? QuerySyntax.distance(in.readShort()) : 0;

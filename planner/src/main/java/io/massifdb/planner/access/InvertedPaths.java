@@ -210,13 +210,15 @@ public final class InvertedPaths {
     return null;
   }
 
-  /// Without a cast that changes neither a value nor how it compares.
+  /// Without a cast that changes neither a value nor the terms by which it is found.
   static Expression withoutRelabeling(Expression value) {
     if (value instanceof Expression.Cast cast) {
       SqlType from = cast.operand().type().withoutModifiers();
       SqlType to = cast.type();
       boolean widens =
           (from.equals(SqlType.VARCHAR) && to.equals(SqlType.TEXT))
+              // Only trigrams index a citext for the operators of text, and they ignore case.
+              || (from.kind() == TypeKind.CITEXT && to.equals(SqlType.TEXT))
               || (from.kind() == TypeKind.CIDR && to.kind() == TypeKind.INET)
               || ((from.equals(SqlType.INT2) || from.equals(SqlType.INT4))
                   && to.equals(SqlType.INT8));

@@ -81,6 +81,21 @@ class InvertedIndexTest {
   }
 
   @Test
+  void trigramsOfCitextServeTheOperatorsOfText() throws SQLException {
+    run(
+        one,
+        "BEGIN",
+        "CREATE EXTENSION citext",
+        "CREATE EXTENSION pg_trgm",
+        "CREATE TABLE t (name citext)",
+        "CREATE INDEX t_name ON t USING gin (name gin_trgm_ops)",
+        "INSERT INTO t VALUES ('Jonathan'), ('JONATHAN'), ('Smith')",
+        "SET LOCAL enable_seqscan = off");
+    finds("2", "t_name", "FROM t WHERE name % 'jonathon'");
+    finds("1", "t_name", "FROM t WHERE name::text LIKE '%nath%'");
+  }
+
+  @Test
   void theNearestRowsAreFoundThroughTheIndex() throws SQLException {
     run(
         one,

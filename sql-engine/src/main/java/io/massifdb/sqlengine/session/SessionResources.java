@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.SessionSignals;
@@ -67,6 +68,9 @@ public final class SessionResources {
     SessionSettings settings = session.settings();
     SessionUser user = session.user();
     long databaseId = session.databaseId();
+    settings.askForSearchConfigurations(name ->
+        new CatalogExtensions(transaction.catalog(), databaseId)
+            .defaultConfiguration(name, session.searchPath().all()));
     this.routines = new SessionRoutines(session, transaction);
     this.random = new SessionRandom(services.random());
     this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.PostgresSetting;
+import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.text.DateStyle;
 import io.massifdb.expression.text.IntervalStyle;
 import io.massifdb.expression.text.Quoting;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ public final class SessionSettings {
   private final Map<String, String> startup = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
   private BooleanSupplier superuser = () -> get("is_superuser").equals("on");
+  private UnaryOperator<String> searchConfigurations = UnaryOperator.identity();
   private long version;
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
@@ -118,6 +121,11 @@ public final class SessionSettings {
     superuser = currentUser;
   }
 
+  /** {@code qualified} gives a text search configuration its schema, or fails if there is none. */
+  public void askForSearchConfigurations(UnaryOperator<String> qualified) {
+    searchConfigurations = qualified;
+  }
+
   private void requireAllowed(String name, @Nullable String value) {
     if (key(name).equals("session_replication_role") && !superuser.getAsBoolean()) {
       PostgresSetting.requireNoReplicaRole(name, value);
@@ -140,6 +148,8 @@ public final class SessionSettings {
     String after;
     if (value == null) {
       after = startup.get(key);
+    } else if (key.equals(Configurations.SETTING)) {
+      after = searchConfigurations.apply(value);
     } else {
       after = definition == null ? value : definition.normalise(value, get(name));
     }

@@ -9,7 +9,9 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -17,6 +19,7 @@ import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The names of relations and types: id references in the stored style, else the present name, with
@@ -118,6 +121,20 @@ final class ObjectTexts {
     return Quoting.identifier(schema) + "." + name;
   }
 
+  /// PostgreSQL puts the constructor of a multirange type in the schema of the range type.
+  String ofConstructor(SqlType type) {
+    if (stores || !(type.user() instanceof RangeDefinition half)) {
+      return of(type);
+    }
+    Relation own = Objects.requireNonNull(find(type.catalogOid()));
+    long home = Objects.requireNonNull(find(half.range().oid())).schemaId();
+    if (home == own.schemaId()) {
+      return of(own);
+    }
+    String schema = context.catalog().schema(home).orElseThrow().name();
+    return Quoting.identifier(schema) + "." + Quoting.identifier(own.name());
+  }
+
   String ofRoutine(RoutineDescriptor routine) {
     return stores
         ? StoredText.relation(routine.id())
@@ -133,13 +150,13 @@ final class ObjectTexts {
   }
 
   String ofCollation(String name) {
-    return new CatalogCollations(context.catalog(), context.databaseId())
-            .defined(name)
-            .map(it -> it.schema().name())
-            .filter(schema -> !stores && !context.searchPath().contains(schema))
-            .map(schema -> Quoting.identifier(schema) + ".")
-            .orElse("")
-        + Quoting.identifier(name);
+    List<String> schemas =
+        Each.map(
+            new CatalogCollations(context.catalog(), context.databaseId()).namesakes(name),
+            it -> it.schema().name());
+    boolean visible =
+        stores || schemas.isEmpty() || Each.any(schemas, context.searchPath()::contains);
+    return (visible ? "" : Quoting.identifier(schemas.getFirst()) + ".") + Quoting.identifier(name);
   }
 
   /// Of a type as the parser or the binder has it.

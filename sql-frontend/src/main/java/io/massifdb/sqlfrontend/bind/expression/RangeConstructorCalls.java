@@ -1,6 +1,8 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
@@ -61,7 +63,28 @@ final class RangeConstructorCalls {
                 .orElse(null)
             instanceof TypeDescriptor type
         ? type
-        : null;
+        : besideItsRange(call, context);
+  }
+
+  /// A multirange type of another schema: PostgreSQL has its constructor in that of the range type.
+  private static @Nullable TypeDescriptor besideItsRange(Expr.Call call, BindContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    List<String> name = call.name();
+    List<String> schemas =
+        name.size() == 1 ? context.searchPath() : List.of(name.get(name.size() - 2));
+    for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
+      if (catalog.relation(context.databaseId(), schema.name(), name.getLast()).orElse(null)
+              instanceof TypeDescriptor type
+          && type.type().user() instanceof RangeDefinition half
+          && catalog
+              .relation(half.range().oid())
+              .flatMap(range -> catalog.schema(range.schemaId()))
+              .filter(home -> schemas.contains(home.name()))
+              .isPresent()) {
+        return type;
+      }
+    }
+    return null;
   }
 
   private static List<SqlType> parameters(RangeDefinition definition, Expr.Call call) {

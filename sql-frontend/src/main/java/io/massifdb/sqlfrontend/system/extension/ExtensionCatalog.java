@@ -231,12 +231,16 @@ public final class ExtensionCatalog {
               it -> all.add(new PgDescription.Description(oid(each.extension()), OID, 0, it)));
     }
     for (SearchObject each : installations.searchObjects()) {
-      long catalog =
-          each instanceof DefinedDictionary ? DICTIONARIES : SearchCatalog.CONFIGURATIONS;
       Optional.ofNullable(each.header().comment())
-          .ifPresent(it -> all.add(new PgDescription.Description(each.oid(), catalog, 0, it)));
+          .ifPresent(
+              it -> all.add(new PgDescription.Description(each.oid(), catalogOf(each), 0, it)));
     }
     return all;
+  }
+
+  /// The oid of the system table that lists it.
+  public static long catalogOf(SearchObject object) {
+    return object instanceof DefinedDictionary ? DICTIONARIES : SearchCatalog.CONFIGURATIONS;
   }
 
   /// Whether the search path has the objects of this extension, or of none.

@@ -55,6 +55,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   private final RegisteredNames names;
   private final PrivilegeFunctions privileges;
   private final SizeFunctions sizes;
+  private final ObjectDescriptions objects;
 
   public CatalogFunctionImplementations(SystemContext context) {
     this.database = new DatabaseView(context);
@@ -62,6 +63,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     this.names = new RegisteredNames(database);
     this.privileges = new PrivilegeFunctions(database, names);
     this.sizes = new SizeFunctions(database, privileges);
+    this.objects = new ObjectDescriptions(database, names);
   }
 
   /// Whether it answers for the same catalog, user and search path.
@@ -174,6 +176,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
           description(oid(arguments, 0), 0, arguments.size() > 1 ? text(arguments, 1) : "");
       case "col_description" -> description(oid(arguments, 0), (int) oid(arguments, 1), "pg_class");
       case "shobj_description" -> null;
+      case "pg_describe_object" ->
+          objects.of(oid(arguments, 0), oid(arguments, 1), oid(arguments, 2));
       case "pg_partition_root" ->
           PartitionCatalog.ancestors(oid(arguments, 0), database).reversed().stream()
               .findFirst()

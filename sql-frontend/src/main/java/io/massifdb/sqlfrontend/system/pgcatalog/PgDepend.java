@@ -8,6 +8,8 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
@@ -144,6 +146,12 @@ public final class PgDepend extends ListedTable {
         add(rows, catalog, object, PgClass.OID, id, table.columnNumber(reference.columnId()), type);
       } else if (!byColumn.contains(id)) {
         add(rows, catalog, object, catalogOf(target), id, 0, "n");
+      }
+    }
+    // Without these pg_dump makes routines and domains before the configurations that they name.
+    for (SearchObject each : ExtensionCatalog.names(database).installations().searchObjects()) {
+      if (ExtensionUses.uses(definition, each)) {
+        add(rows, catalog, object, ExtensionCatalog.catalogOf(each), each.oid(), 0, "n");
       }
     }
   }
