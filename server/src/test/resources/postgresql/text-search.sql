@@ -177,4 +177,7 @@ RESET search_path;
 RESET default_text_search_config;
 CREATE FUNCTION own_words(t text, c regconfig DEFAULT 'own') RETURNS tsvector LANGUAGE sql AS 'SELECT to_tsvector(c, t)';
 SELECT pg_describe_object(classid, objid, 0), pg_describe_object(refclassid, refobjid, 0) FROM pg_depend WHERE refclassid = 'pg_ts_config'::regclass AND refobjid = 'own'::regconfig;
-DROP TEXT SEARCH CONFIGURATION own CASCADE;
+CREATE TEXT SEARCH DICTIONARY own_stems (TEMPLATE = snowball, LANGUAGE = french);
+ALTER TEXT SEARCH CONFIGURATION own ALTER MAPPING FOR word WITH own_stems;
+SELECT pg_describe_object(classid, objid, 0) FROM pg_depend WHERE refclassid = 'pg_ts_dict'::regclass AND refobjid = 'own_stems'::regdictionary;
+DROP TEXT SEARCH DICTIONARY own_stems CASCADE;

@@ -47,6 +47,12 @@ public final class ExtensionUses {
         .contains("'" + object.oid() + "'::" + object.kind().reference().catalogName());
   }
 
+  /// Whether the first is a configuration that has the second as a dictionary.
+  public static boolean uses(SearchObject user, SearchObject dictionary) {
+    return user instanceof DefinedConfiguration it
+        && it.configuration().uses(each -> each.oid() == dictionary.oid());
+  }
+
   public static boolean uses(SearchObject object, Extension extension) {
     return extension == Extension.UNACCENT
         && switch (object) {

@@ -33,7 +33,7 @@ final class RestoredInstallations {
     List<SearchObject> objects =
         Each.filter(
             installed.searchObjects(),
-            object -> named.contains(object) || Each.any(named, it -> maps(it, object)));
+            object -> named.contains(object) || Each.any(named, it -> ExtensionUses.uses(it, object)));
     List<InstalledExtension> extensions =
         Each.filter(
             installed.extensions(),
@@ -52,11 +52,6 @@ final class RestoredInstallations {
 
   private static boolean holds(SqlType type, TypeKind kind) {
     return type.kind() == kind || Each.any(TypeParts.of(type), it -> holds(it, kind));
-  }
-
-  private static boolean maps(SearchObject user, SearchObject dictionary) {
-    return user instanceof DefinedConfiguration it
-        && it.configuration().uses(each -> each.oid() == dictionary.oid());
   }
 
   /** The ids of the schemas in which a database has them. */

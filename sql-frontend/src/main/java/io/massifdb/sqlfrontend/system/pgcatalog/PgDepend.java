@@ -58,6 +58,18 @@ public final class PgDepend extends ListedTable {
         .forEach(id -> add(rows, PgClass.OID, table.id(), PgClass.OID, id, 0, "n"));
   }
 
+  /// A configuration that a routine names is dumped early, and its dictionaries must be too.
+  private static void addDictionaries(RowSet rows, DatabaseView database) {
+    List<SearchObject> all = ExtensionCatalog.names(database).installations().searchObjects();
+    for (SearchObject user : all) {
+      for (SearchObject used : all) {
+        if (ExtensionUses.uses(user, used)) {
+          add(rows, ExtensionCatalog.catalogOf(user), user.oid(), ExtensionCatalog.catalogOf(used), used.oid(), 0, "n");
+        }
+      }
+    }
+  }
+
   /// Without them pg_dump makes types in the order of their names.
   private static void addParts(RowSet rows, TypeDescriptor type) {
     DomainType domain = type.type().domain();
@@ -198,6 +210,7 @@ public final class PgDepend extends ListedTable {
       }
     }
     new ExtensionCatalog(database).addMembers(rows);
+    addDictionaries(rows, database);
     database.types().forEach(type -> addParts(rows, type));
     database.tables().forEach(table -> addRowTypes(rows, table));
     Stream.of(database.types(), database.tables(), RoutineRows.withOperators(database))
