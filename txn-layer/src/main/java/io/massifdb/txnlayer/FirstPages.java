@@ -108,7 +108,7 @@ final class FirstPages {
     }
     KeySpans part = Objects.requireNonNull(spec.spans().within(range));
     List<KeyValue> overlay =
-        state.buffer.overlay(part.hull(), state.statementStart, OVERLAY_MAX + 1, spec.reverse());
+        state.buffer.overlay(part, state.statementStart, OVERLAY_MAX + 1, spec.reverse());
     long bytes = 0;
     for (KeyValue own : overlay) {
       byte[] value = own.value();

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer;
 
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -123,6 +124,23 @@ final class WriteBuffer {
         if (overlay.size() == limit) {
           break;
         }
+      }
+    }
+    return fromEnd ? overlay.reversed() : overlay;
+  }
+
+  /** The same for several spans; what lies between them costs nothing. */
+  List<KeyValue> overlay(KeySpans spans, int position, int limit, boolean fromEnd) {
+    KeySpan hull = spans.hull();
+    if (spans.isSingle() || newest.subMap(hull.start(), hull.end()).isEmpty()) {
+      return overlay(hull, position, limit, fromEnd);
+    }
+    List<KeyValue> overlay = new ArrayList<>();
+    for (KeySpan span : fromEnd ? spans.all().reversed() : spans.all()) {
+      List<KeyValue> part = overlay(span, position, limit - overlay.size(), fromEnd);
+      overlay.addAll(fromEnd ? part.reversed() : part);
+      if (overlay.size() == limit) {
+        break;
       }
     }
     return fromEnd ? overlay.reversed() : overlay;

@@ -3,6 +3,7 @@ package io.massifdb.txnlayer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -109,5 +110,22 @@ class WriteBufferTest {
         assertThat(covering.getFirst().validAt()).isLessThanOrEqualTo(expected);
       }
     }
+  }
+
+  @Test
+  void anOverlayLeavesOutWhatLiesBetweenTheSpans() {
+    WriteBuffer buffer = new WriteBuffer();
+    for (int i = 0; i < 9; i++) {
+      buffer.put(Key.of(i), new byte[1], null);
+    }
+    KeySpans spans =
+        new KeySpans(List.of(new KeySpan(Key.of(1), Key.of(3)), new KeySpan(Key.of(6), Key.of(8))));
+
+    assertThat(buffer.overlay(spans, buffer.position(), 3, false))
+        .extracting(KeyValue::key)
+        .containsExactly(Key.of(1), Key.of(2), Key.of(6));
+    assertThat(buffer.overlay(spans, buffer.position(), 3, true))
+        .extracting(KeyValue::key)
+        .containsExactly(Key.of(2), Key.of(6), Key.of(7));
   }
 }
