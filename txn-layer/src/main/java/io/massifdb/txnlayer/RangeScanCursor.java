@@ -120,8 +120,7 @@ final class RangeScanCursor implements ScanCursor {
     Deadline deadline = spec.lock() == LockStrength.NONE ? state.deadline() : state.lockDeadline();
     boolean isShort = todo.equals(spec.spans()) && pageRows > 0 && pageRows < SHORT_OVERLAY_MAX;
     int overlayMax = isShort ? SHORT_OVERLAY_MAX : OVERLAY_MAX;
-    List<KeyValue> overlay =
-        state.buffer.overlay(part, position, overlayMax + 1, spec.reverse());
+    List<KeyValue> overlay = state.buffer.overlay(part, position, overlayMax + 1, spec.reverse());
     if (overlay.size() > overlayMax) {
       part = bounded(part, overlay);
       overlay =

@@ -1,8 +1,8 @@
 package io.massifdb.txnlayer;
 
-import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayList;

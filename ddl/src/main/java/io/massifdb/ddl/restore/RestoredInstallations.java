@@ -5,7 +5,6 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
@@ -33,7 +32,8 @@ final class RestoredInstallations {
     List<SearchObject> objects =
         Each.filter(
             installed.searchObjects(),
-            object -> named.contains(object) || Each.any(named, it -> ExtensionUses.uses(it, object)));
+            object ->
+                named.contains(object) || Each.any(named, it -> ExtensionUses.uses(it, object)));
     List<InstalledExtension> extensions =
         Each.filter(
             installed.extensions(),

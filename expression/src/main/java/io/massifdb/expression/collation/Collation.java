@@ -6,7 +6,7 @@ import io.massifdb.expression.type.KeyOrder;
 
 /// The rules by which strings are ordered.
 ///
-/// @param name unique in its database
+/// @param name means the same rules in all schemas of its database
 /// @param locale ICU's; empty for the order of code points, and while the name is not looked up
 /// @param deterministic only the same characters are equal
 /// @param version of the ICU whose sort keys indexes hold

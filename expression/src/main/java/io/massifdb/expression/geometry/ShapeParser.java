@@ -1,6 +1,5 @@
 package io.massifdb.expression.geometry;
 
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -14,6 +13,7 @@ import io.massifdb.expression.geometry.Shape.Segment;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
 

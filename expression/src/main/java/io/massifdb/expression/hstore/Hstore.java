@@ -2,8 +2,6 @@ package io.massifdb.expression.hstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Collections;
-import java.nio.ByteBuffer;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteReader;
@@ -12,7 +10,9 @@ import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.value.ArrayValue;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -42,7 +42,8 @@ public final class Hstore {
       boolean found = Arrays.equals(datum, in.position(), keyEnd, wanted, 0, wanted.length);
       int length = in.position(keyEnd).getInt();
       if (found) {
-        return Collections.singletonMap(key, length < 0 ? null : new String(datum, in.position(), length, UTF_8));
+        return Collections.singletonMap(
+            key, length < 0 ? null : new String(datum, in.position(), length, UTF_8));
       }
       in.position(in.position() + Math.max(0, length));
     }

@@ -139,12 +139,7 @@ public final class HstoreFunctions {
   }
 
   private static void registerTests(FunctionRegistry registry) {
-    both(
-        registry,
-        "?",
-        "exist",
-        "(hstore,text) bool",
-        (a, _) -> pair(a).containsKey(text(a, 1)));
+    both(registry, "?", "exist", "(hstore,text) bool", (a, _) -> pair(a).containsKey(text(a, 1)));
     both(
         registry,
         "?|",

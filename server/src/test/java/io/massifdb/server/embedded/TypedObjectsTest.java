@@ -83,16 +83,20 @@ class TypedObjectsTest {
           "CREATE EXTENSION unaccent SCHEMA x",
           "CREATE EXTENSION hstore",
           "CREATE TEXT SEARCH CONFIGURATION x.fr (COPY = french)",
-          "ALTER TEXT SEARCH CONFIGURATION x.fr ALTER MAPPING FOR word WITH x.unaccent, french_stem",
+          "ALTER TEXT SEARCH CONFIGURATION x.fr ALTER MAPPING FOR word WITH x.unaccent,"
+              + " french_stem",
           "CREATE FUNCTION alike(text, text) RETURNS bool IMMUTABLE RETURN lower($1) = lower($2)",
           "CREATE OPERATOR === (leftarg = text, rightarg = text, function = alike)",
           "CREATE TABLE book (title text CHECK (NOT title === 'none'),"
               + " words tsvector GENERATED ALWAYS AS (to_tsvector('x.fr', title)) STORED)",
           "BACKUP DATABASE library INTO '" + folder + "'",
           restore + "'bare'");
-      assertThat(rows(bare, "INSERT INTO book VALUES ('Hôtels') RETURNING words, title === 'hôtels'"))
+      assertThat(
+              rows(bare, "INSERT INTO book VALUES ('Hôtels') RETURNING words, title === 'hôtels'"))
           .containsExactly("'hotel':1|t");
-      assertThat(rows(bare, "SELECT extname FROM pg_extension WHERE extname IN ('unaccent', 'hstore')"))
+      assertThat(
+              rows(
+                  bare, "SELECT extname FROM pg_extension WHERE extname IN ('unaccent', 'hstore')"))
           .containsExactly("unaccent");
 
       run(taken, "CREATE SCHEMA x", "CREATE TEXT SEARCH CONFIGURATION x.fr (COPY = simple)");

@@ -92,7 +92,9 @@ public final class PgAttribute extends ListedTable {
         .set("attinhcount", inherited ? 1 : 0)
         .set(
             "attcollation",
-            database.collations().oid(attribute.type(), relation.schemaId(), collation(relation, attribute, type)))
+            database
+                .collations()
+                .oid(attribute.type(), relation.schemaId(), collation(relation, attribute, type)))
         .set("attacl", acl(relation, attribute, database));
   }
 

@@ -64,7 +64,14 @@ public final class PgDepend extends ListedTable {
     for (SearchObject user : all) {
       for (SearchObject used : all) {
         if (ExtensionUses.uses(user, used)) {
-          add(rows, ExtensionCatalog.catalogOf(user), user.oid(), ExtensionCatalog.catalogOf(used), used.oid(), 0, "n");
+          add(
+              rows,
+              ExtensionCatalog.catalogOf(user),
+              user.oid(),
+              ExtensionCatalog.catalogOf(used),
+              used.oid(),
+              0,
+              "n");
         }
       }
     }
