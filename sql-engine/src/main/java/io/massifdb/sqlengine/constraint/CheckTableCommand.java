@@ -139,7 +139,7 @@ public final class CheckTableCommand {
       PartitionTree.foreignKeys(transaction.catalog(), table)
           .forEach(key -> read.add(key.referencedTableId()));
     }
-    transaction.noteUse(read);
+    transaction.schema().noteUse(read);
     transaction.touch(read, session.interruption()::check);
     transaction.open().beginStatement();
     transaction.applyLockTimeout();
@@ -197,7 +197,7 @@ public final class CheckTableCommand {
             SETTINGS,
             null);
     PlannedStatement planned =
-        transaction.hasOwnSchemaChanges()
+        transaction.schema().hasOwnSchemaChanges()
             ? plan(sql, catalog)
             : services.plans().get(key, catalog, () -> plan(sql, catalog));
     return Executor.execute(planned.plan(), context());

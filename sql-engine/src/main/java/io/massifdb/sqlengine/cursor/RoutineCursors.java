@@ -97,7 +97,7 @@ public final class RoutineCursors {
           return rows.add(row);
         };
     List<Column> columns = Objects.requireNonNull(nested.run(statement, bindings, sink).columns());
-    transaction.noteNestedEffect();
+    transaction.nesting().noteNestedEffect();
     portal.knowColumns(columns);
     portal.keep(new CursorRows(rows, columns));
   }

@@ -273,7 +273,7 @@ public final class PlanExecutor {
   }
 
   private Transaction beginStatement(Set<Long> tables, TableMode.ByTable modes) {
-    transaction.noteUse(tables);
+    transaction.schema().noteUse(tables);
     triggers.statementBegins(tables, modes);
     transaction.touch(tables, modes, session.interruption()::check);
     Transaction open = transaction.open();
@@ -287,7 +287,7 @@ public final class PlanExecutor {
     boolean alone =
         transaction.status() == SessionTransaction.Status.IMPLICIT
             && !followed
-            && !transaction.isNested();
+            && !transaction.nesting().isNested();
     return new ExecutionContext(
         new TransactionAccess(transaction.open(), alone, guards, services.flows(), usage()),
         evaluation,

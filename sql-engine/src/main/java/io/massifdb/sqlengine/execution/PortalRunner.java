@@ -181,7 +181,7 @@ public final class PortalRunner {
       ResultEncoder encoder,
       int maxRows) {
     long mark = writer.mark();
-    long effects = transaction.nestedEffects();
+    long effects = transaction.nesting().nestedEffects();
     Runnable undo = plan.readOnly() ? () -> {} : transaction.statementRestorer();
     boolean resumed = portal.cursor() != null; // then the client has some of its rows
     for (int retries = 0; ; retries++) {
@@ -208,7 +208,7 @@ public final class PortalRunner {
         if (written
             || resumed
             || !mayRetry
-            || effects != transaction.nestedEffects()
+            || effects != transaction.nesting().nestedEffects()
             || !writer.rewind(mark)) {
           throw e;
         }

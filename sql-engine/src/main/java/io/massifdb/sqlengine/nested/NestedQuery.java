@@ -61,7 +61,7 @@ final class NestedQuery {
    * conflict.
    */
   Outcome complete(RowSink sink, Attempts attempts) {
-    long effects = transaction.nestedEffects();
+    long effects = transaction.nesting().nestedEffects();
     Runnable undo = transaction.statementRestorer();
     for (int retries = 0; ; retries++) {
       boolean written = false;
@@ -82,7 +82,7 @@ final class NestedQuery {
         if (written
             || invocation.readOnly
             || retries == RETRIES_MAX
-            || effects != transaction.nestedEffects()) {
+            || effects != transaction.nesting().nestedEffects()) {
           throw e;
         }
         attempts.retried(e);

@@ -88,14 +88,14 @@ public final class NestedStatements {
     }
     transaction.ensure();
     current = invocation;
-    transaction.setNested(true);
+    transaction.nesting().setNested(true);
     try (invocation) {
       return executor.plans().naming(Variables.NONE, body);
     } catch (StackOverflowError _) {
       throw tooDeep();
     } finally {
       current = caller;
-      transaction.setNested(caller != null);
+      transaction.nesting().setNested(caller != null);
     }
   }
 
@@ -180,14 +180,14 @@ public final class NestedStatements {
 
   /** Opens a query for a cursor, whose owner keeps its view and closes it. */
   public ResultCursor open(PlannedStatement plan, Bindings bindings) {
-    transaction.noteNestedEffect();
+    transaction.nesting().noteNestedEffect();
     return query(plan, bindings).open();
   }
 
   /** Reads rows of a cursor: routines that its query calls belong to that statement. */
   public <T> T reading(Supplier<T> reads) {
     Invocation invocation = Objects.requireNonNull(current);
-    transaction.noteNestedEffect();
+    transaction.nesting().noteNestedEffect();
     invocation.inStatement = true;
     try {
       return reads.get();
@@ -215,7 +215,7 @@ public final class NestedStatements {
       throw notVolatile(verb(parsed.sql()));
     }
     if (!(statement instanceof Statement.Notify)) { // equal notifications are sent once
-      transaction.noteNestedEffect();
+      transaction.nesting().noteNestedEffect();
     }
     if (!(statement instanceof Statement.SetTransaction
         || statement instanceof Statement.SetVariable)) { // these may have to come before any query

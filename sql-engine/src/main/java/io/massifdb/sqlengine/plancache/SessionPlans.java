@@ -66,7 +66,7 @@ public final class SessionPlans {
 
   private PlannedStatement cached(
       PlanCache.Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
-    return transaction.hasOwnSchemaChanges() || !variables.equals(Variables.NONE)
+    return transaction.schema().hasOwnSchemaChanges() || !variables.equals(Variables.NONE)
         ? planner.get()
         : services.plans().get(key, catalog, planner);
   }
@@ -135,7 +135,7 @@ public final class SessionPlans {
         plan,
         key,
         session.user().current(),
-        !transaction.hasOwnSchemaChanges(),
+        !transaction.schema().hasOwnSchemaChanges(),
         catalog,
         session.settings().version());
   }
@@ -158,7 +158,7 @@ public final class SessionPlans {
     boolean holds =
         catalog == kept.catalog
             || (kept.committed
-                && !transaction.hasOwnSchemaChanges()
+                && !transaction.schema().hasOwnSchemaChanges()
                 && kept.plan().in(catalog) != null);
     if (!holds
         || !kept.key

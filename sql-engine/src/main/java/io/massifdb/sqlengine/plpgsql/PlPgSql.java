@@ -65,11 +65,11 @@ public final class PlPgSql implements Language {
     Supplier<@Nullable Datum> call =
         () -> runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
     var _ =
-        runtime.transaction().isNested()
+        runtime.transaction().nesting().isNested()
             ? call.get()
             : runtime.notices().<@Nullable Datum>atOnceDuring(call);
     runtime.writer().commandComplete("DO");
-    if (!runtime.transaction().isNested() && runtime.transaction().inBlock()) {
+    if (!runtime.transaction().nesting().isNested() && runtime.transaction().inBlock()) {
       runtime.transaction().seen();
     }
   }

@@ -52,7 +52,7 @@ final class Pipeline {
       boolean begins = transaction.status() == SessionTransaction.Status.IDLE;
       transaction.ensure();
       // Plans are not cached after DDL: planning twice would cost more than round trips save.
-      if (!transaction.hasOwnSchemaChanges() && !transaction.readsPast()) {
+      if (!transaction.schema().hasOwnSchemaChanges() && !transaction.readsPast()) {
         Supplier<PlannedStatement> planner = () -> executor.plans().of(portal.statement(), parsed);
         PlannedStatement plan =
             transaction.followsCatalog() ? executor.admit(planner.get(), planner) : planner.get();

@@ -93,7 +93,7 @@ public final class CallCommand {
       write(columns, (RecordValue) result.orElse(null), arguments.formats(), evaluation);
     }
     writer.commandComplete("CALL");
-    if (!transaction.isNested() && transaction.inBlock()) {
+    if (!transaction.nesting().isNested() && transaction.inBlock()) {
       transaction.seen();
     }
   }

@@ -36,9 +36,9 @@ public final class DdlCommit {
 
   /** Waits for the transactions that use a table which this one changes incompatibly. */
   public void beforeCommit() {
-    CatalogSnapshot before = transaction.catalogBefore();
+    CatalogSnapshot before = transaction.schema().catalogBefore();
     if (before != null) {
-      transaction.requireNoConflict();
+      transaction.schema().requireNoConflict();
       transaction.fence(
           ChangedTables.incompatible(before, transaction.catalog()), session.interruption()::check);
     }

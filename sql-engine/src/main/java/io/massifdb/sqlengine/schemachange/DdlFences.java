@@ -115,7 +115,7 @@ final class DdlFences {
 
   /** The catalog beneath this transaction's DDL. */
   CatalogSnapshot committed(CatalogSnapshot before) {
-    CatalogSnapshot committed = transaction.catalogBefore();
+    CatalogSnapshot committed = transaction.schema().catalogBefore();
     return committed == null ? before : committed;
   }
 }

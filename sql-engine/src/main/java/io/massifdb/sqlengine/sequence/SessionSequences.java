@@ -49,7 +49,7 @@ public final class SessionSequences implements SequenceAccess {
     if (!mayTakeForIdentity(sequence)) {
       require(sequence, "usage", "update");
     }
-    SchemaWork.Restart restart = transaction.restartOf(sequenceOid);
+    SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
     long value;
     if (restart == null) {
       value = reservations.next(sequence, expected);
@@ -63,7 +63,7 @@ public final class SessionSequences implements SequenceAccess {
   }
 
   public SequencePosition position(SequenceDescriptor sequence) {
-    SchemaWork.Restart restart = transaction.restartOf(sequence.id());
+    SchemaWork.Restart restart = transaction.schema().restartOf(sequence.id());
     return restart == null ? store.position(sequence) : restart.position;
   }
 
@@ -163,7 +163,7 @@ public final class SessionSequences implements SequenceAccess {
     require(sequence, "update", "update");
     SequencePosition position = SequencePosition.checked(sequence, value, called);
     reservations.discard(sequenceOid);
-    SchemaWork.Restart restart = transaction.restartOf(sequenceOid);
+    SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
     if (restart == null) {
       store.set(sequence, position);
     } else {

@@ -31,7 +31,7 @@ record NestedCommands(
     if (parsed.statement() instanceof Statement.Prepare
         || parsed.statement() instanceof Statement.Deallocate) {
       round.giveUp();
-      transaction.neverRepeat(); // a rollback would not take it back
+      transaction.nesting().neverRepeat(); // a rollback would not take it back
     }
     runner.runCommand(parsed, arguments, true);
   }

@@ -55,7 +55,7 @@ public final class SessionEvaluation implements EvaluationContext {
     this.resources = resources;
     this.parameters = parameters;
     this.madeMicros = services.nowMicros();
-    this.statementMicros = transaction.statementMicros(madeMicros);
+    this.statementMicros = transaction.nesting().statementMicros(madeMicros);
   }
 
   @Override

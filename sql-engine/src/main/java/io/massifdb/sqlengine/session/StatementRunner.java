@@ -70,7 +70,7 @@ public final class StatementRunner {
    */
   void runShape(String sql, Fingerprint shape) {
     transaction.ensure();
-    if (transaction.hasOwnSchemaChanges()) {
+    if (transaction.schema().hasOwnSchemaChanges()) {
       ParsedStatement parsed = SqlParser.parseOne(sql);
       portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
       return;

@@ -103,7 +103,7 @@ public final class ClusterSettingCommands {
 
   private void set(String name, @Nullable String value) {
     String command = value == null ? "RESET CLUSTER SETTING" : "SET CLUSTER SETTING";
-    if (transaction.inBlock() || transaction.isNested()) {
+    if (transaction.inBlock() || transaction.nesting().isNested()) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
     }

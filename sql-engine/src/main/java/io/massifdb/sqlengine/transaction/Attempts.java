@@ -98,7 +98,7 @@ public final class Attempts {
 
   /** The running statement is the whole of its transaction. */
   public boolean isAlone() {
-    return alone && !transaction.isNested();
+    return alone && !transaction.nesting().isNested();
   }
 
   /**
@@ -121,7 +121,7 @@ public final class Attempts {
   /** False when it met a conflict, was undone and is to be run again. */
   private boolean tryOnce(boolean again, boolean single, boolean mayRepeat, Body body) {
     long mark = writer.mark();
-    long lasting = transaction.lastingEffects();
+    long lasting = transaction.nesting().lastingEffects();
     role = user.current();
     boolean implicit = !transaction.inBlock();
     alone = single && implicit;
@@ -136,7 +136,7 @@ public final class Attempts {
       return true;
     } catch (RuntimeException e) {
       if (mayRepeat
-          && lasting == transaction.lastingEffects()
+          && lasting == transaction.nesting().lastingEffects()
           && StatementErrors.isRetryable(e)
           && interruption.reason() == null
           && writer.rewind(mark)) {

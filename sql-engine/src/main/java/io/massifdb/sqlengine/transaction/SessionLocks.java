@@ -105,8 +105,8 @@ public final class SessionLocks implements AdvisoryLocks {
 
   /** A second run of the statement that called a routine would count the session's lock again. */
   private void noteLasting() {
-    if (current.isNested()) {
-      current.neverRepeat();
+    if (current.nesting().isNested()) {
+      current.nesting().neverRepeat();
     }
   }
 

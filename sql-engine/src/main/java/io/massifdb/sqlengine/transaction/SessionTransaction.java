@@ -3,14 +3,11 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.store.CatalogCommit;
-import io.massifdb.ddl.store.CatalogDraft;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.Work;
@@ -32,13 +29,10 @@ import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -63,32 +57,16 @@ public final class SessionTransaction {
   private final SessionAudit audit = new SessionAudit();
   private Status status = Status.IDLE;
   private volatile @Nullable Transaction transaction;
-  private @Nullable CatalogLease lease;
+  private final TransactionSchema schema;
 
   /** Another transaction of the session, while it waits for an advisory lock. */
   private volatile @Nullable Transaction waitingAside;
 
-  /** From the first DDL on. Its base is the lease's snapshot. */
-  private @Nullable CatalogDraft draft;
-
-  private boolean inDdl;
-
-  /** Around tables that it changes. */
-  private List<TableFence> fences = new ArrayList<>();
-
-  /** Tables that statements have used since the first DDL, each with its primary index's id. */
-  private final Set<List<Long>> usedTables = new HashSet<>();
-
-  private List<SchemaWork> schemaWork = new ArrayList<>();
   private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
   private boolean readOnly;
   private boolean clientHasSeen;
   private boolean exported;
-  private boolean nested;
-  private long outerStatementMicros;
-
-  private long nestedEffects;
-  private long lastingEffects;
+  private final Nesting nesting = new Nesting();
   private long beganMicros;
   private final DeferredReferences deferredReferences = new DeferredReferences();
 
@@ -110,8 +88,7 @@ public final class SessionTransaction {
   private record NamedSavepoint(
       String name,
       Savepoint at,
-      CatalogDraft.@Nullable Mark catalog,
-      int schemaWork,
+      TransactionSchema.Mark schema,
       int notifications,
       int audited,
       Runnable deferred,
@@ -126,6 +103,7 @@ public final class SessionTransaction {
     this.catalogStore = catalogStore;
     this.settings = settings;
     this.shown = shown;
+    this.schema = new TransactionSchema(catalogStore, shown);
   }
 
   public ShownTransaction shown() {
@@ -137,13 +115,17 @@ public final class SessionTransaction {
     return shown.waits();
   }
 
+  public TransactionSchema schema() {
+    return schema;
+  }
+
   public Status status() {
     return status;
   }
 
   /** A statement of a routine counts as in a block: it is never the whole of its transaction. */
   public boolean inBlock() {
-    return status == Status.BLOCK || status == Status.FAILED || nested;
+    return status == Status.BLOCK || status == Status.FAILED || nesting.isNested();
   }
 
   public char protocolStatus() {
@@ -291,7 +273,7 @@ public final class SessionTransaction {
     if (status == Status.IMPLICIT && clause.equals(pastClause)) {
       return; // the same statement, described before
     }
-    if (transaction != null || lease != null) {
+    if (transaction != null || schema.hasLease()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
           "AS OF SYSTEM TIME must be set before any query of the transaction",
@@ -321,10 +303,6 @@ public final class SessionTransaction {
     return open().exportSnapshot();
   }
 
-  long leasedCatalogVersion() {
-    return heldLease().snapshot().version();
-  }
-
   /** The transaction below; begins it. */
   public Transaction open() {
     Transaction open = transaction;
@@ -335,22 +313,14 @@ public final class SessionTransaction {
       transaction = open;
     }
     if (open == null) {
-      CatalogLease held = heldLease();
-      open = coordinator.begin(isolation, readOnly && !isChanged());
+      CatalogLease held = schema.heldLease();
+      open = coordinator.begin(isolation, readOnly && !schema.isChanged());
       open.watch(shown.watcher());
-      open.limitTo(() -> limit(held));
+      open.limitTo(() -> schema.limit(held));
       transaction = open;
       applyLockTimeout();
     }
     return open;
-  }
-
-  private Timestamp limit(CatalogLease held) {
-    Timestamp limit = held.expiry();
-    for (TableFence fence : fences) {
-      limit = Timestamp.min(limit, fence.deadline());
-    }
-    return limit;
   }
 
   /** Before a statement reads tables. */
@@ -365,10 +335,7 @@ public final class SessionTransaction {
    */
   public void touch(Set<Long> tables, TableMode.ByTable modes, Runnable cancelled) {
     if (past == null && !tables.isEmpty()) {
-      CatalogLease held = heldLease();
-      shown.wants(modes);
-      catalogStore.touch(held, tables, withLockTimeout(cancelled));
-      shown.uses(tables, modes, held.snapshot().version());
+      schema.touch(tables, modes, withLockTimeout(cancelled));
     }
   }
 
@@ -378,15 +345,7 @@ public final class SessionTransaction {
    * @return whether that is new for any of them
    */
   public boolean fence(Set<Long> tables, Runnable cancelled) {
-    Set<Long> wanted = new TreeSet<>(tables);
-    fences.forEach(fence -> wanted.removeAll(fence.tables()));
-    if (wanted.isEmpty()) {
-      return false;
-    }
-    shown.fences(wanted);
-    fences.add(catalogStore.fence(wanted, heldLease(), withLockTimeout(cancelled)));
-    shown.uses(wanted, _ -> TableMode.ACCESS_EXCLUSIVE, heldLease().snapshot().version());
-    return true;
+    return schema.fence(tables, withLockTimeout(cancelled));
   }
 
   private Runnable withLockTimeout(Runnable cancelled) {
@@ -402,25 +361,14 @@ public final class SessionTransaction {
 
   /** Nothing was done below yet, nor defined. */
   public boolean isUntouched() {
-    return transaction == null && !isChanged();
+    return transaction == null && !schema.isChanged();
   }
 
   /** Before a long wait of a transaction that {@link #isUntouched}: it needs no catalog for now. */
   public void releaseCatalog() {
-    CatalogLease held = lease;
-    if (held != null && isUntouched()) {
-      lease = null;
-      held.close();
+    if (isUntouched()) {
+      schema.releaseLease();
     }
-  }
-
-  private CatalogLease heldLease() {
-    CatalogLease held = lease;
-    if (held == null) {
-      held = catalogStore.acquire();
-      lease = held;
-    }
-    return held;
   }
 
   // ---- what statements see
@@ -433,48 +381,23 @@ public final class SessionTransaction {
       }
       return pastCatalog;
     }
-    if (draft == null) {
-      return heldLease().snapshot();
-    }
-    return inDdl ? draft.recording() : draft.catalog();
+    return schema.catalog();
   }
 
   /** At READ COMMITTED, each statement sees the DDL that was acknowledged before it. */
   public void statementBegins() {
-    if (lease != null && isolation == IsolationLevel.READ_COMMITTED) {
-      if (!isChanged()) {
-        draft = null; // what earlier statements read need not hold at this level
-      }
-      CatalogSnapshot newest = catalogStore.latest();
-      if (draft == null || draft.conflictWith(newest).isEmpty()) {
-        advance(newest);
-      }
+    if (isolation == IsolationLevel.READ_COMMITTED) {
+      schema.followCommits();
     }
   }
 
   /** Whether a statement that has done nothing yet should begin anew if its tables change. */
   public boolean followsCatalog() {
-    return isolation == IsolationLevel.READ_COMMITTED && !nested && !canRestart();
-  }
-
-  private void advance(CatalogSnapshot newest) {
-    CatalogLease held = heldLease();
-    if (newest.version() > held.snapshot().version() && held.advance(newest) && draft != null) {
-      draft.rebase(newest);
-    }
+    return isolation == IsolationLevel.READ_COMMITTED && !nesting.isNested() && !canRestart();
   }
 
   public boolean readsPast() {
     return past != null;
-  }
-
-  /** Whether {@link #catalog} is the transaction's own, so that plans cannot be shared. */
-  public boolean hasOwnSchemaChanges() {
-    return inDdl || isChanged();
-  }
-
-  private boolean isChanged() {
-    return draft != null && draft.hasChanges();
   }
 
   /**
@@ -488,77 +411,12 @@ public final class SessionTransaction {
           case REPEATABLE_READ -> transaction == null;
           case SERIALIZABLE -> !exported;
         };
-    boolean first = draft == null;
-    CatalogSnapshot base = draft().base();
-    if (mayMove && first) {
-      catalogStore.catchUp(open());
-    }
-    CatalogSnapshot newest = catalogStore.latest();
-    if (mayMove && newest.version() > base.version()) {
-      requireNoConflict(newest);
-      open().moveSnapshot(); // rows must not be older than their descriptors
-      advance(newest);
-    }
-    open().beginStatement();
-    inDdl = true;
-    try {
-      statement.run();
-    } finally {
-      inDdl = false;
-    }
-  }
-
-  private CatalogDraft draft() {
-    if (draft == null) {
-      draft = catalogStore.draft(heldLease().snapshot());
-    }
-    return draft;
-  }
-
-  /** Fails the transaction early if a commit that this node knows of conflicts with its DDL. */
-  public void requireNoConflict() {
-    requireNoConflict(catalogStore.latest());
-  }
-
-  private void requireNoConflict(CatalogSnapshot newest) {
-    StaleCatalogException conflict = draft().conflictWith(newest).orElse(null);
-    if (conflict != null) {
-      throw conflict;
-    }
-  }
-
-  /** The catalog without this transaction's DDL; null when it has changed nothing. */
-  public @Nullable CatalogSnapshot catalogBefore() {
-    return isChanged() ? draft().base() : null;
+    schema.runDdl(statement, mayMove, this::open);
   }
 
   /** DDL took effect in this transaction: {@code after} was made from {@link #catalog}. */
   public void change(CatalogSnapshot after, List<SchemaWork> work) {
-    after.changesSince(draft().catalog()).forEach(it -> shown.changes(it.descriptor().id()));
-    catalogStore.change(open(), draft(), after);
-    schemaWork.addAll(work);
-  }
-
-  /** This transaction's last restart of a sequence, if there is one. */
-  public SchemaWork.@Nullable Restart restartOf(long sequenceId) {
-    for (int i = schemaWork.size() - 1; i >= 0; i--) {
-      if (schemaWork.get(i) instanceof SchemaWork.Restart restart
-          && restart.sequence.id() == sequenceId) {
-        return restart;
-      }
-    }
-    return null;
-  }
-
-  /** A statement may write these tables, or keep a cursor on them. */
-  public void noteUse(Set<Long> tables) {
-    if (isChanged()) {
-      for (long id : tables) {
-        catalog()
-            .table(id)
-            .ifPresent(table -> usedTables.add(List.of(id, (long) table.primary().id())));
-      }
-    }
+    schema.change(open(), after, work);
   }
 
   /**
@@ -566,16 +424,8 @@ public final class SessionTransaction {
    * whatever undoes the next statement undoes that too.
    */
   public boolean isPrivateAndUnused(TableLayout table) {
-    CatalogSnapshot committed = catalogBefore();
-    CatalogDraft.Mark saved = savepoints.isEmpty() ? null : savepoints.getLast().catalog();
-    int primary = table.primary().indexId();
-    Predicate<CatalogSnapshot> lacksIt =
-        catalog -> catalog.table(table.tableId()).flatMap(it -> it.findIndex(primary)).isEmpty();
-    return committed != null
-        && lacksIt.test(committed)
-        && (saved == null || lacksIt.test(saved.changed()))
-        && table.indexes().stream().allMatch(index -> index.state().isPublic())
-        && !usedTables.contains(List.of(table.tableId(), (long) primary));
+    return schema.isPrivateAndUnused(
+        table, savepoints.isEmpty() ? null : savepoints.getLast().schema());
   }
 
   public DeferredReferences deferredReferences() {
@@ -614,7 +464,7 @@ public final class SessionTransaction {
   }
 
   boolean canRestart() {
-    return !clientHasSeen && !exported && !isChanged();
+    return !clientHasSeen && !exported && !schema.isChanged();
   }
 
   // ---- savepoints
@@ -624,8 +474,7 @@ public final class SessionTransaction {
         new NamedSavepoint(
             name,
             open().savepoint(),
-            draft == null ? null : draft.mark(),
-            schemaWork.size(),
+            schema.mark(),
             notifications.mark(),
             audit.mark(),
             deferredReferences.restorer(),
@@ -644,10 +493,7 @@ public final class SessionTransaction {
     NamedSavepoint savepoint = savepoints.get(at);
     open().clearCancel();
     open().rollbackTo(savepoint.at());
-    if (draft != null) {
-      draft.rollBackTo(savepoint.catalog());
-    }
-    schemaWork = new ArrayList<>(schemaWork.subList(0, savepoint.schemaWork()));
+    schema.rollBackTo(savepoint.schema());
     notifications.rollbackTo(savepoint.notifications());
     audit.rolledBackTo(savepoint.audited());
     savepoint.deferred().run();
@@ -673,41 +519,8 @@ public final class SessionTransaction {
 
   // ---- routines
 
-  public void setNested(boolean inRoutine) {
-    nested = inRoutine;
-  }
-
-  public boolean isNested() {
-    return nested;
-  }
-
-  /** When the client's statement began, for one that begins now or is nested in it. */
-  public long statementMicros(long nowMicros) {
-    if (!nested) {
-      outerStatementMicros = nowMicros;
-    }
-    return outerStatementMicros;
-  }
-
-  /**
-   * A routine does what only a restart of the whole transaction undoes, not one of the statement.
-   */
-  public void noteNestedEffect() {
-    nestedEffects++;
-  }
-
-  public long nestedEffects() {
-    return nestedEffects;
-  }
-
-  /** A routine has done what nothing undoes, such as a commit: its statement must not run again. */
-  public void neverRepeat() {
-    nestedEffects++;
-    lastingEffects++;
-  }
-
-  long lastingEffects() {
-    return lastingEffects;
+  public Nesting nesting() {
+    return nesting;
   }
 
   /** For a statement that may be restarted: takes back what its routines leave for the commit. */
@@ -745,7 +558,7 @@ public final class SessionTransaction {
   public Committed commit() {
     Transaction open = transaction;
     try {
-      CatalogCommit written = isChanged() ? catalogStore.write(open(), draft()) : null;
+      CatalogCommit written = schema.isChanged() ? schema.write(open()) : null;
       if (written != null) {
         shown.commitsChanges();
       }
@@ -754,33 +567,20 @@ public final class SessionTransaction {
           open.commit();
         }
       }
-      Committed committed = new Committed(written, List.copyOf(schemaWork), fences);
-      if (written != null) {
-        fences = new ArrayList<>(); // they stand until the change is published
-      }
+      Committed committed = schema.committed(written);
       try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
         end(true);
       }
       return committed;
     } catch (CommitAmbiguousException e) {
-      fateIsUnknown();
+      audit.commitIsAmbiguous();
+      schema.fateIsUnknown();
       throw e;
     } finally {
       if (status != Status.IDLE) {
         rollback();
       }
     }
-  }
-
-  /** It may yet commit: what it holds is held until it cannot any more. */
-  private void fateIsUnknown() {
-    audit.commitIsAmbiguous();
-    CatalogLease held = lease;
-    if (held != null) {
-      held.abandon();
-    }
-    fences.forEach(catalogStore::forsake);
-    fences = new ArrayList<>();
   }
 
   /** What was defined by a committed transaction; null and empty when nothing was. */
@@ -822,8 +622,8 @@ public final class SessionTransaction {
   }
 
   private void end(boolean committed) {
-    if (committed && nested) {
-      neverRepeat();
+    if (committed && nesting.isNested()) {
+      nesting.neverRepeat();
     }
     for (int i = 0; status != Status.IDLE && i < ends.size(); i++) {
       ends.get(i).accept(committed);
@@ -841,17 +641,8 @@ public final class SessionTransaction {
   private void forget() {
     transaction = null;
     shown.ended();
-    fences.forEach(catalogStore::release);
-    fences = new ArrayList<>();
-    CatalogLease held = lease;
-    lease = null;
-    if (held != null) {
-      held.close();
-    }
-    draft = null;
+    schema.forget();
     pastCatalog = null;
-    schemaWork.clear();
-    usedTables.clear();
     savepoints.clear();
     deferredReferences.clear();
     notifications.clear();

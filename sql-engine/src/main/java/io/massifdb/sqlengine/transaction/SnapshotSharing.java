@@ -40,7 +40,7 @@ public record SnapshotSharing(
             .borrow(
                 new TransactionHeader(
                     snapshot.exporter(), null, snapshot.gateway(), snapshot.timestamp()));
-    if (services.catalog().read(reader).version() != transaction.leasedCatalogVersion()) {
+    if (services.catalog().read(reader).version() != transaction.schema().leasedCatalogVersion()) {
       services.catalog().catchUp(transaction.open()); // for the next attempt
       throw new StaleCatalogException("could not export a snapshot due to concurrent DDL");
     }

@@ -206,7 +206,7 @@ public final class SessionUsage {
     }
     if (!name.equals(userName)) {
       CatalogSnapshot roles =
-          transaction.hasOwnSchemaChanges() ? transaction.catalog() : catalog.latest();
+          transaction.schema().hasOwnSchemaChanges() ? transaction.catalog() : catalog.latest();
       userId = roles.role(name).map(RoleDescriptor::id).orElse(RoleDescriptor.BOOTSTRAP_ID);
       userName = name;
     }

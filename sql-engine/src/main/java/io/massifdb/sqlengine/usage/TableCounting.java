@@ -94,7 +94,7 @@ final class TableCounting implements TableUsage {
     if (place == null) {
       place = registry.add(tableId, indexId, catalog.latest());
     }
-    if (place == null && transaction != null && transaction.hasOwnSchemaChanges()) {
+    if (place == null && transaction != null && transaction.schema().hasOwnSchemaChanges()) {
       place = registry.add(tableId, indexId, transaction.catalog());
     }
     return place;
