@@ -121,3 +121,8 @@ SELECT CASE WHEN grouping(a) = 1 THEN 'all' ELSE a::text END AS label, sum(c) FR
 SELECT a, grouping(a), pg_typeof(grouping(a)) FROM gr GROUP BY a ORDER BY a;
 SELECT grouping(c) FROM gr GROUP BY a;
 SELECT grouping(a) FROM gr;
+SELECT n, pg_size_pretty(n) FROM (VALUES (0), (10239.5), (-10239), (10240), (20971007.9), (-1e15), (NULL)) v (n) ORDER BY 1;
+SELECT pg_size_pretty(sum(n)), pg_size_pretty((SELECT avg(n) FROM (VALUES (1e6), (3e6)) w (n))) FROM generate_series(1, 1000::int8) n;
+CREATE VIEW pretty_sizes AS SELECT n % 2 AS odd, pg_size_pretty(sum(n)) FROM generate_series(1, 1000::int8) n GROUP BY 1;
+SELECT * FROM pretty_sizes ORDER BY 1;
+DROP VIEW pretty_sizes;

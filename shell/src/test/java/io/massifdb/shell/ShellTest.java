@@ -190,6 +190,11 @@ class ShellTest {
     assertThat(sql("\\sv shown")).contains("CREATE OR REPLACE VIEW shown");
     assertThat(sql("\\dx")).contains("plpgsql|1.0|pg_catalog");
     assertThat(sql("\\dx+")).startsWith("massif|");
+    sql("create extension pg_trgm");
+    assertThat(sql("\\dx+ pg_trgm"))
+        .contains("pg_trgm|function similarity(text,text)")
+        .doesNotContain("massif");
+    sql("drop extension pg_trgm");
     assertThat(sql("\\nodes")).contains(":" + TestServer.port());
     assertThat(sql("\\plan select count(*) from generate_series(1, 10000)")).contains("100%");
     assertThat(run("-l").out()).contains("List of databases", "massif");

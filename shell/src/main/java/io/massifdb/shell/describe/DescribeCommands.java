@@ -248,13 +248,10 @@ public final class DescribeCommands {
     catalog.print(
         catalog
             .query(
-                "SELECT e.extname AS \"Extension\", COALESCE('type ' || t.typname, 'function ' ||"
-                    + " p.proname, 'schema ' || n.nspname, 'relation ' || c.relname, 'object ' ||"
-                    + " d.objid::text) AS \"Object description\" FROM pg_catalog.pg_extension e"
-                    + " JOIN pg_catalog.pg_depend d ON d.refobjid = e.oid LEFT JOIN"
-                    + " pg_catalog.pg_type t ON t.oid = d.objid LEFT JOIN pg_catalog.pg_proc p ON"
-                    + " p.oid = d.objid LEFT JOIN pg_catalog.pg_namespace n ON n.oid = d.objid LEFT"
-                    + " JOIN pg_catalog.pg_class c ON c.oid = d.objid WHERE d.deptype = 'e'"
+                "SELECT e.extname AS \"Extension\", pg_catalog.pg_describe_object(d.classid,"
+                    + " d.objid, 0) AS \"Object description\" FROM pg_catalog.pg_extension e JOIN"
+                    + " pg_catalog.pg_depend d ON d.refobjid = e.oid WHERE d.deptype = 'e' AND"
+                    + " d.refclassid = 'pg_catalog.pg_extension'::pg_catalog.regclass"
                     + matching
                     + " ORDER BY 1, 2")
             .titled("Objects in extensions"));

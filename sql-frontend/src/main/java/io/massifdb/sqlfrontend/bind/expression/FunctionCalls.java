@@ -55,13 +55,19 @@ final class FunctionCalls {
     if (routine != null) {
       return routine;
     }
-    Expr spelledOut = SendFunctions.spelledOut(call);
-    if (spelledOut != null) {
-      requirePlain(call);
-      binding.resolutions().noteMeaning(call, spelledOut);
-      return expressions.bind(spelledOut).rex();
+    Expr send = SpelledOutCalls.send(call);
+    if (send != null) {
+      return bindAs(call, send);
     }
-    return builtIn(call, expressions.bind(NamedArguments.positional(call)));
+    List<Value> arguments = expressions.bind(NamedArguments.positional(call));
+    Expr size = SpelledOutCalls.prettySize(call, arguments);
+    return size != null ? bindAs(call, size) : builtIn(call, arguments);
+  }
+
+  private RexNode bindAs(Expr.Call call, Expr meaning) {
+    requirePlain(call);
+    binding.resolutions().noteMeaning(call, meaning);
+    return expressions.bind(meaning).rex();
   }
 
   private RexNode builtIn(Expr.Call call, List<Value> arguments) {
