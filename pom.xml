@@ -48,7 +48,7 @@
     <argLine/>
     <!-- Tests run much code a few times: the optimising JIT would take a core and give little back. -->
     <massif.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</massif.test.jit>
-    <!-- JVMs that run the tests of server and distribution, beside which no other module builds. -->
+    <!-- JVMs that run the tests of server, simulation and distribution, beside which little else builds. -->
     <massif.test.forks>2</massif.test.forks>
     <!-- The build directory of each module; the profile "quick" has its own. -->
     <massif.target>target</massif.target>
