@@ -19,9 +19,6 @@ public enum LockStrength {
   NO_KEY_EXCLUSIVE,
   EXCLUSIVE;
 
-  /** The format version from which all nodes know the two modes that tell key from value. */
-  public static final int KEY_LOCKS_FORMAT = 6;
-
   /** Whether two transactions cannot both hold it. */
   public boolean isExclusive() {
     return compareTo(NO_KEY_EXCLUSIVE) >= 0;

@@ -1,42 +1,49 @@
 package io.massifdb.catalog.descriptor;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.massifdb.catalog.proto.CatalogProto;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
-import java.util.Map;
 
-/// Finds out whether a node of the previous format version understands a descriptor. Such a node
-/// would skip the fields that it does not know, and so write past a trigger or read past a policy.
-/// The stored message decides, so that no new feature can forget its gate.
+/// Finds out which format feature a node needs to understand a descriptor. An older node would skip
+/// the fields that it does not know, and so write past a trigger or read past a policy. The stored
+/// message decides, so that no new feature can forget its gate.
 public final class DescriptorFormatCodec {
-  /// The format version that last added to descriptors.
-  public static final int NEWEST = 6;
-
-  /// Its fields and enum constants have this number or a higher one.
-  private static final int FIRST_NUMBER = 140;
+  public static final FormatFeature NEWEST = FormatFeature.TABLE_ROW_TYPES;
 
   private DescriptorFormatCodec() {}
 
-  public static boolean needsNewest(Descriptor descriptor) {
-    return isNew(DescriptorCodec.message(descriptor));
+  public static FormatFeature featureOf(Descriptor descriptor) {
+    return ofValue(DescriptorCodec.message(descriptor));
   }
 
-  private static boolean isNew(Object value) {
+  private static FormatFeature ofValue(Object value) {
     return switch (value) {
-      case CatalogProto.Type.BuiltIn type when TypeKind.valueOf(type.getKind()).since() >= NEWEST ->
-          true;
-      case Message message ->
-          message.getAllFields().entrySet().stream().anyMatch(DescriptorFormatCodec::isNewField);
-      case List<?> values -> values.stream().anyMatch(DescriptorFormatCodec::isNew);
-      case EnumValueDescriptor constant -> constant.getNumber() >= FIRST_NUMBER;
-      default -> false;
+      case CatalogProto.Type.BuiltIn type ->
+          FormatFeature.later(TypeKind.valueOf(type.getKind()).feature(), ofFields(type));
+      case Message message -> ofFields(message);
+      case List<?> values ->
+          values.stream()
+              .map(DescriptorFormatCodec::ofValue)
+              .reduce(FormatFeature.BASE, FormatFeature::later);
+      case EnumValueDescriptor constant -> ofNumber(constant.getNumber());
+      default -> FormatFeature.BASE;
     };
   }
 
-  private static boolean isNewField(Map.Entry<FieldDescriptor, Object> field) {
-    return field.getKey().getNumber() >= FIRST_NUMBER || isNew(field.getValue());
+  private static FormatFeature ofFields(Message message) {
+    return message.getAllFields().entrySet().stream()
+        .map(it -> FormatFeature.later(ofNumber(it.getKey().getNumber()), ofValue(it.getValue())))
+        .reduce(FormatFeature.BASE, FormatFeature::later);
+  }
+
+  /// Each format version numbers its fields and enum constants in a block of its own.
+  private static FormatFeature ofNumber(int number) {
+    if (number >= 1000) {
+      return FormatFeature.DESCRIPTOR_FIELDS_FROM_1000;
+    }
+    return number >= 140 ? FormatFeature.APPLICATION_OBJECTS : FormatFeature.BASE;
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.cluster.allocator;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.load.LoadSettings;
@@ -92,7 +93,8 @@ public record Thresholds(
     double splitLoad = settings.get(LoadSettings.SPLIT_LOAD).doubleValue();
     return new Thresholds(
         // A node of an earlier version would merge at once what was split by load.
-        settings.isActive(5) && (mode.equals("auto") ? hosts > 1 || tuned : mode.equals("on")),
+        settings.isActive(FormatFeature.PLACEMENT)
+            && (mode.equals("auto") ? hosts > 1 || tuned : mode.equals("on")),
         splitLoad,
         Math.min(settings.get(LOAD).doubleValue(), splitLoad),
         settings.get(LOAD_TOLERANCE),

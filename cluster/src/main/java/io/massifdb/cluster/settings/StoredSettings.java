@@ -6,6 +6,7 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -27,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class StoredSettings {
   private static final Logger LOG = LoggerFactory.getLogger(StoredSettings.class);
-  private static final int FORMAT = 5;
 
   private final MetaEntries entries;
   private final ClusterSettings settings;
@@ -118,14 +118,14 @@ public final class StoredSettings {
 
   public void set(String name, String text) {
     String value = check(name, text);
-    version.require(FORMAT, "SET CLUSTER SETTING");
+    version.require(FormatFeature.CLUSTER_SETTINGS, "SET CLUSTER SETTING");
     entries.put(Keys.setting(name), value.getBytes(UTF_8));
     spread();
   }
 
   public void reset(String name) {
     var _ = named(name);
-    version.require(FORMAT, "RESET CLUSTER SETTING");
+    version.require(FormatFeature.CLUSTER_SETTINGS, "RESET CLUSTER SETTING");
     byte[] present = entries.get(Keys.setting(name));
     while (present != null && !entries.compareAndRemove(Keys.setting(name), present)) {
       present = entries.get(Keys.setting(name));

@@ -3,6 +3,7 @@ package io.massifdb.cluster.version;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -121,31 +122,36 @@ public final class ClusterVersion {
    * @throws SqlException 55000 while a member, running or not, was last started with an older build
    */
   public void finalizeUpgrade() {
-    while (!confirmActive(spoken.newest())) {
+    finalizeUpgrade(spoken.newest());
+  }
+
+  /** As {@link #finalizeUpgrade()}, but only up to a version that this node speaks. */
+  public void finalizeUpgrade(int target) {
+    while (!confirmActive(target)) {
       if (closed) {
         throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
       }
       byte[] stored = entries.get(Keys.ACTIVE_VERSION);
-      List<String> older = olderMembers(readPublished());
+      List<String> older = olderMembers(readPublished(), target);
       if (!older.isEmpty()) {
         throw new SqlException(
             SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
             "the upgrade to format version %d cannot be finalized: %s"
-                .formatted(spoken.newest(), String.join(", ", older)),
+                .formatted(target, String.join(", ", older)),
             null,
             "Start each of these nodes with this build, or decommission it.");
       }
-      if (decode(stored) < spoken.newest()) {
-        var _ = entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(spoken.newest()));
+      if (decode(stored) < target) {
+        var _ = entries.compareAndSet(Keys.ACTIVE_VERSION, stored, encode(target));
       }
     }
   }
 
-  private List<String> olderMembers(Map<NodeId, VersionRange> ranges) {
+  private List<String> olderMembers(Map<NodeId, VersionRange> ranges, int target) {
     List<String> older = new ArrayList<>();
     for (NodeId member : members.all()) {
       VersionRange range = ranges.get(member);
-      if ((range == null || range.newest() < spoken.newest()) && !members.hasLeft(member)) {
+      if ((range == null || range.newest() < target) && !members.hasLeft(member)) {
         older.add(
             "node "
                 + member.value()
@@ -177,13 +183,21 @@ public final class ClusterVersion {
     }
   }
 
-  /** The gate of a feature that came with this version; one volatile read. */
-  public boolean isActive(int version) {
+  /** Whether this node may store or send the feature; one volatile read. */
+  public boolean isActive(FormatFeature feature) {
+    return isActive(feature.version());
+  }
+
+  boolean isActive(int version) {
     return active.get() >= version;
   }
 
   /** As {@link #isActive}, but it looks again, and blocks, before it says no. */
-  public boolean confirmActive(int version) {
+  public boolean confirmActive(FormatFeature feature) {
+    return confirmActive(feature.version());
+  }
+
+  boolean confirmActive(int version) {
     if (!isActive(version)) {
       var _ = refresh();
     }
@@ -191,18 +205,18 @@ public final class ClusterVersion {
   }
 
   /**
-   * Refuses a statement until the version is active. It looks again, and blocks, before it refuses.
+   * Refuses a statement until the feature is active. It looks again, and blocks, before it refuses.
    *
-   * @param feature what the user asked for, as {@code BACKUP}
+   * @param request what the user asked for, as {@code BACKUP}
    * @throws SqlException 55000
    */
-  public void require(int version, String feature) {
-    if (!confirmActive(version)) {
+  public void require(FormatFeature feature, String request) {
+    if (!confirmActive(feature)) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          feature + " is not available until the upgrade is finalized",
+          request + " is not available until the upgrade is finalized",
           "It needs format version %d, and the cluster's active version is %d."
-              .formatted(version, active()),
+              .formatted(feature.version(), active()),
           "When all nodes run this build, finalize the upgrade with: massif node finalize");
     }
   }

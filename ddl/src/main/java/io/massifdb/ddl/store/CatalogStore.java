@@ -10,6 +10,7 @@ import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
@@ -65,8 +66,6 @@ import java.util.function.UnaryOperator;
  * <p>Thread-safe.
  */
 public final class CatalogStore implements AutoCloseable {
-  /** The format version that descriptors and the log are written in. */
-  public static final int FORMAT = 3;
 
   /** Ids that a node takes at once. */
   private static final long IDS = 64;
@@ -219,7 +218,7 @@ public final class CatalogStore implements AutoCloseable {
 
   /** False while a node may run that cannot read what this one writes. */
   public boolean isWritable() {
-    return formats.get().confirmActive(FORMAT);
+    return formats.get().confirmActive(FormatFeature.CATALOG_LOG);
   }
 
   /** For a transaction's first DDL; 55000 unless {@link #isWritable}. */
@@ -232,7 +231,9 @@ public final class CatalogStore implements AutoCloseable {
     if (!isWritable()) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "DDL needs format version " + FORMAT + ", which is not active in the cluster yet",
+          "DDL needs format version "
+              + FormatFeature.CATALOG_LOG.version()
+              + ", which is not active in the cluster yet",
           null,
           "Upgrade the remaining nodes, or decommission them.");
     }

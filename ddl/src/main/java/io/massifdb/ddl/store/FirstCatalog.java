@@ -32,7 +32,7 @@ public final class FirstCatalog {
   /**
    * Writes it unless it is there: safe to repeat and to run on several nodes.
    *
-   * @param activateFormat makes {@link CatalogStore#FORMAT} the active version of a new cluster
+   * @param activateFormat activates the newest format version in a new cluster
    */
   public static void write(
       CatalogStore store,

@@ -12,6 +12,7 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import java.util.Arrays;
@@ -23,20 +24,26 @@ final class FormatCheck {
   private FormatCheck() {}
 
   static void require(CatalogSnapshot before, CatalogSnapshot after, ClusterVersion version) {
-    if (version.confirmActive(DescriptorFormatCodec.NEWEST)) {
+    if (version.confirmActive(FormatFeature.newest())) {
       return;
     }
     for (DescriptorChange change : after.changesSince(before)) {
       Descriptor changed = change.after();
-      if (changed != null
-          && (DescriptorFormatCodec.needsNewest(changed)
-              || namesNew(changed)
-              || hasCompositeKey(changed)
-              || isViewWithDefault(changed))) {
-        version.require(
-            DescriptorFormatCodec.NEWEST, "this definition of \"" + changed.name() + "\"");
+      if (changed != null) {
+        version.require(featureOf(changed), "this definition of \"" + changed.name() + "\"");
       }
     }
+  }
+
+  private static FormatFeature featureOf(Descriptor descriptor) {
+    FormatFeature feature = DescriptorFormatCodec.featureOf(descriptor);
+    if (namesNew(descriptor) || hasCompositeKey(descriptor)) {
+      feature = FormatFeature.later(feature, FormatFeature.APPLICATION_TYPES);
+    }
+    if (isViewWithDefault(descriptor)) {
+      feature = FormatFeature.later(feature, FormatFeature.APPLICATION_OBJECTS);
+    }
+    return feature;
   }
 
   private static boolean hasCompositeKey(Descriptor descriptor) {
@@ -47,7 +54,7 @@ final class FormatCheck {
             .anyMatch(type -> !KeyCodec.isSupported(type) && KeyCodec.isIndexable(type));
   }
 
-  /** The last release would insert without it. */
+  /** An older node would insert without the default. */
   private static boolean isViewWithDefault(Descriptor descriptor) {
     return descriptor instanceof TableDescriptor table
         && table.isView()
@@ -81,7 +88,6 @@ final class FormatCheck {
 
   private static boolean isNewType(String name) {
     return Arrays.stream(TypeKind.values())
-        .anyMatch(
-            it -> it.since() >= DescriptorFormatCodec.NEWEST && it.catalogName().equals(name));
+        .anyMatch(it -> it.feature() != FormatFeature.BASE && it.catalogName().equals(name));
   }
 }

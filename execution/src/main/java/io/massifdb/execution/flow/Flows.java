@@ -47,8 +47,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The flows of a shuffle pull from each other in the same way ([ShuffleSet], ADR 0063).
 public final class Flows implements AutoCloseable {
-  /// The format version that has shuffles.
-  public static final int SHUFFLE_FORMAT = 4;
 
   /// Either side shows so often that it is alive.
   static final Duration BEAT = Duration.ofMillis(500);

@@ -4,6 +4,7 @@ import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.range.RangeType;
 import io.massifdb.expression.value.IntervalFields;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -158,7 +159,7 @@ public record SqlType(
   /// of format version 6.
   public static @Nullable SqlType fromSettledName(String name) {
     SqlType type = fromName(name);
-    return type == null || type.since() >= 6 ? null : type;
+    return type == null || type.feature() != FormatFeature.BASE ? null : type;
   }
 
   public int oid() {
@@ -415,17 +416,17 @@ public record SqlType(
     return row != null ? Each.any(row.types(), SqlType::hasKeyOrder) : keyOrder() != null;
   }
 
-  /// The oldest format version whose nodes know the type and all its parts.
-  public int since() {
+  /// The feature that a node needs to know the type and all its parts.
+  public FormatFeature feature() {
     if (collation() != null) {
-      return 6;
+      return FormatFeature.APPLICATION_TYPES;
     }
-    int since = element == null ? kind.since() : element.since();
+    FormatFeature feature = element == null ? kind.feature() : element.feature();
     RowType row = row();
     for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
-      since = Math.max(since, field.since());
+      feature = FormatFeature.later(feature, field.feature());
     }
-    return since;
+    return feature;
   }
 
   /// Whether it is a string that can have a collation, or an array of such.

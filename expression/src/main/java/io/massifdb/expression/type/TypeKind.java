@@ -19,6 +19,7 @@ import io.massifdb.expression.search.TsVectorType;
 import io.massifdb.expression.type.DataType.Datum;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.expression.xml.XmlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -264,9 +265,54 @@ public enum TypeKind {
     return dataType;
   }
 
-  /// The oldest format version whose nodes know the type, as far as that matters to this build.
-  public int since() {
-    return maker != null || this == REGCONFIG || this == REGDICTIONARY ? 6 : 5;
+  /// The feature that a node needs to know the type. New types are [DataType]s, and one that this
+  /// method does not list fails at its first use instead of passing for an older one.
+  public FormatFeature feature() {
+    return switch (this) {
+      case REGCONFIG,
+          REGDICTIONARY,
+          BIT,
+          VARBIT,
+          MACADDR8,
+          XML,
+          MONEY,
+          INT4RANGE,
+          INT8RANGE,
+          NUMRANGE,
+          DATERANGE,
+          TSRANGE,
+          TSTZRANGE,
+          INT4MULTIRANGE,
+          INT8MULTIRANGE,
+          NUMMULTIRANGE,
+          DATEMULTIRANGE,
+          TSMULTIRANGE,
+          TSTZMULTIRANGE,
+          RANGE,
+          MULTIRANGE,
+          POINT,
+          LSEG,
+          PATH,
+          BOX,
+          POLYGON,
+          LINE,
+          CIRCLE,
+          REFCURSOR,
+          CITEXT,
+          TSVECTOR,
+          TSQUERY,
+          HSTORE,
+          LTREE,
+          LQUERY,
+          LTXTQUERY ->
+          FormatFeature.APPLICATION_TYPES;
+      default -> {
+        if (maker != null) {
+          throw new AssertionError("the type " + this + " has no format feature");
+        }
+        yield FormatFeature.BASE;
+      }
+    };
   }
 
   /// Types whose value is a Java String.

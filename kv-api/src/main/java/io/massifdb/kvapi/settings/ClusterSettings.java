@@ -1,5 +1,6 @@
 package io.massifdb.kvapi.settings;
 
+import io.massifdb.kvapi.FormatFeature;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -78,9 +79,9 @@ public final class ClusterSettings {
     }
   }
 
-  /** The gate of a format version, for modules that do not know the cluster's. */
-  public boolean isActive(int formatVersion) {
-    return activeVersion.getAsInt() >= formatVersion;
+  /** Whether this node may store or send the feature, for modules below the cluster's. */
+  public boolean isActive(FormatFeature feature) {
+    return activeVersion.getAsInt() >= feature.version();
   }
 
   public void followVersion(IntSupplier active) {

@@ -4,13 +4,13 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 
 /// Keeps the types and functions of format version 6 at the gateway while other nodes may not know
 /// them. An expression that reads a column of such a type is safe: no table has that column before
 /// the version is active.
 public final class OlderNodes {
-  public static final int FORMAT = 6;
 
   private static final ScopedValue<Boolean> POSSIBLE = ScopedValue.newInstance();
 
@@ -28,7 +28,7 @@ public final class OlderNodes {
 
   /// Whether the plan that is being made may send rows of these types to other nodes.
   public static boolean allow(List<SqlType> types) {
-    return !POSSIBLE.isBound() || Each.all(types, type -> type.since() < FORMAT);
+    return !POSSIBLE.isBound() || Each.all(types, type -> type.feature() == FormatFeature.BASE);
   }
 
   /// Whether an expression over the columns of a table may be sent, whichever version is active.
@@ -38,7 +38,7 @@ public final class OlderNodes {
   }
 
   private static boolean isNew(Expression node) {
-    return node.type().since() >= FORMAT
+    return node.type().feature() != FormatFeature.BASE
         || (node instanceof Expression.Call call
             && call.function().flags().contains(Function.Flag.SINCE_VERSION_6));
   }

@@ -2,7 +2,7 @@ package io.massifdb.server.embedded;
 
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.version.ClusterVersion;
-import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.Advertised;
@@ -110,7 +110,7 @@ public final class EmbeddedCluster implements AutoCloseable {
       for (NodeProcess node : nodes) {
         ClusterVersion version = Objects.requireNonNull(node.node()).version();
         version.finalizeByItself();
-        var _ = version.confirmActive(VersionRange.THIS_BUILD.newest());
+        var _ = version.confirmActive(FormatFeature.newest());
       }
       return new EmbeddedCluster(nodes, temporary);
     } catch (RuntimeException e) {

@@ -35,7 +35,7 @@ import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.program.ScanProgramEvaluator;
-import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -231,7 +231,7 @@ public final class Node implements ClusterService, AutoCloseable {
             new SnapshotHandover(
                 snapshots, liveTransactions.statusSource(transport, seams.clock())),
             settings.transactions());
-    own.useKeyLocksWhen(() -> clusterSettings.isActive(LockStrength.KEY_LOCKS_FORMAT));
+    own.useKeyLocksWhen(() -> clusterSettings.isActive(FormatFeature.KEY_LOCKS));
     this.transactions = own;
     this.catalog =
         new CatalogStore(
@@ -519,7 +519,7 @@ public final class Node implements ClusterService, AutoCloseable {
             memory,
             spill,
             usage.tables(),
-            () -> version.isActive(Flows.SHUFFLE_FORMAT) ? addresses.hosts() : 0,
+            () -> version.isActive(FormatFeature.SHUFFLES) ? addresses.hosts() : 0,
             seams.tracer()),
         admission,
         new Telemetry(seams.tracer(), settings.slowStatementMillis()),
@@ -587,7 +587,7 @@ public final class Node implements ClusterService, AutoCloseable {
 
   /** Reads the active version and the cluster settings, unless it has. Blocks, and may fail. */
   public void readSettings() {
-    if (!clusterSettings.isLoaded() || !version.isActive(VersionRange.THIS_BUILD.newest())) {
+    if (!clusterSettings.isLoaded() || !version.isActive(FormatFeature.newest())) {
       var _ = version.refresh();
     }
   }
@@ -731,7 +731,7 @@ public final class Node implements ClusterService, AutoCloseable {
   }
 
   private void requireHistory() {
-    version.require(5, "reading and holding history");
+    version.require(FormatFeature.HISTORY, "reading and holding history");
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.massifdb.server.repair;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
@@ -70,7 +71,7 @@ final class CheckRounds {
   }
 
   void step() throws InterruptedException {
-    if (!node.settings().isActive(RepairParts.FORMAT)) {
+    if (!node.settings().isActive(FormatFeature.REPAIR)) {
       return;
     }
     long now = node.clock().monotonicNanos();

@@ -1,6 +1,7 @@
 package io.massifdb.server.repair;
 
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -130,7 +131,7 @@ final class DiskGuard {
     full(node.self(), plan.closed());
     tell(new RepairMessage.Full(plan.closed()));
     // Before that version the others cannot say that they are full, and all might stop following.
-    pause(node.settings().isActive(RepairParts.FORMAT) ? plan.paused() : Set.of());
+    pause(node.settings().isActive(FormatFeature.REPAIR) ? plan.paused() : Set.of());
     if (!plan.leases().isEmpty() && transferring.compareAndSet(false, true)) {
       node.seams().scheduler().spawn("leases of a full disk", () -> transfer(plan.leases()));
     }
@@ -152,7 +153,7 @@ final class DiskGuard {
   }
 
   private void tell(RepairMessage message) {
-    if (node.settings().isActive(RepairParts.FORMAT)) {
+    if (node.settings().isActive(FormatFeature.REPAIR)) {
       byte[] payload = message.encode();
       for (NodeDescriptor member : node.members().all()) {
         if (!member.id().equals(node.self())) {

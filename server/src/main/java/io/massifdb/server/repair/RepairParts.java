@@ -31,8 +31,6 @@ public record RepairParts(
     Supplier<StatusReport> status,
     DroppedData dropped,
     Holds holds) {
-  /** The format version from which nodes know the channel REPAIR and its system keys. */
-  static final int FORMAT = 5;
 
   NodeId self() {
     return seams.transport().self();

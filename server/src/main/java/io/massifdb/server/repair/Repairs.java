@@ -2,6 +2,7 @@ package io.massifdb.server.repair;
 
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -92,7 +93,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
 
   /** Checks a range now. Blocks. */
   public ClusterReply check(long id, @Nullable NodeId trusted) throws InterruptedException {
-    if (!node.settings().isActive(RepairParts.FORMAT)) {
+    if (!node.settings().isActive(FormatFeature.REPAIR)) {
       return new ClusterReply.Refused("replicas can be compared once the upgrade is finalized");
     }
     for (int tries = 1; ; tries++) {

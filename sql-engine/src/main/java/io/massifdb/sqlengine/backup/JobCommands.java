@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
@@ -23,7 +24,6 @@ import java.util.List;
 
 /** Runs the statements that start, inspect and control jobs, once they are authorized. */
 public final class JobCommands {
-  private static final int FORMAT = 5;
 
   private final SessionContext session;
   private final SqlServices services;
@@ -61,7 +61,7 @@ public final class JobCommands {
       Arguments bound,
       boolean describeRows) {
     bound.requireFor(parsed);
-    services.version().require(FORMAT, statement.command());
+    services.version().require(FormatFeature.BACKUPS, statement.command());
     transaction.ensure();
     // A job is no part of a transaction: it would neither see its writes nor end with it.
     if (!statement.isShow() && (transaction.inBlock() || !transaction.isUntouched())) {

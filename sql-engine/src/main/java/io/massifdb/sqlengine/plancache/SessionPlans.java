@@ -5,6 +5,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.plan.OlderNodes;
@@ -279,7 +280,7 @@ public final class SessionPlans {
                     given,
                     variables);
     PlannedStatement plan =
-        services.settings().isActive(OlderNodes.FORMAT)
+        services.settings().isActive(FormatFeature.APPLICATION_TYPES)
             ? planning.call()
             : OlderNodes.during(planning);
     long spent = services.clock().monotonicNanos() - started;

@@ -16,13 +16,12 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlengine.session.SqlServices;
 import org.jspecify.annotations.Nullable;
 
 /** Checks of DDL that need the cluster's version or the planner. */
 public final class ReplicationDdl {
-  /** The format version that has publications, slots and the type {@code pg_lsn}. */
-  public static final int FORMAT = 5;
 
   private ReplicationDdl() {}
 
@@ -31,7 +30,7 @@ public final class ReplicationDdl {
     for (DescriptorChange change : after.changesSince(before)) {
       String feature = newFeature(change.after());
       if (feature != null) {
-        services.version().require(FORMAT, feature);
+        services.version().require(FormatFeature.CHANGE_STREAMS, feature);
       }
       if (change.after() instanceof TableDescriptor table) {
         for (TableReplication.Membership each : table.properties().replication().memberships()) {

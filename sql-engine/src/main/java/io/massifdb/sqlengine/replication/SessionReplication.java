@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.system.SlotAccess;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter;
@@ -240,7 +241,7 @@ public final class SessionReplication implements SlotAccess, AutoCloseable {
   private void authorize() {
     Authorizer.checkReplication(
         session.user().rights(), session.user().current(), "use replication slots");
-    services.version().require(ReplicationDdl.FORMAT, "a replication slot");
+    services.version().require(FormatFeature.CHANGE_STREAMS, "a replication slot");
   }
 
   private SlotLease acquire(String slot, boolean wait) {

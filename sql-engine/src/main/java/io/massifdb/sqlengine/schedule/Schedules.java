@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.schedule;
 import io.massifdb.ddl.job.JobErrors;
 import io.massifdb.ddl.schedule.Schedule;
 import io.massifdb.ddl.schedule.ScheduleStore;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
@@ -29,7 +30,6 @@ public final class Schedules implements AutoCloseable {
           "how often the cluster looks for scheduled backups that are due or have ended");
 
   private static final Logger LOG = LoggerFactory.getLogger(Schedules.class);
-  private static final int FORMAT = 5;
 
   private final SqlServices services;
   private final LeaseView lease;
@@ -62,7 +62,7 @@ public final class Schedules implements AutoCloseable {
       try {
         services.clock().sleep(services.settings().get(INTERVAL));
         if (!closed
-            && services.settings().isActive(FORMAT)
+            && services.settings().isActive(FormatFeature.BACKUP_SCHEDULES)
             && lease.leaseTerm(RangeId.SYSTEM).isPresent()) {
           round();
         }

@@ -12,6 +12,7 @@ import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.zone.ZoneChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.sqlengine.authorization.Authorizer;
@@ -57,7 +58,10 @@ final class DdlDispatcher {
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
       case Statement.DefinePolicy define -> Policies.define(define.change(), context);
       case Statement.DefineExtension define ->
-          Extensions.define(define.change(), services.version().confirmActive(6), context);
+          Extensions.define(
+              define.change(),
+              services.version().confirmActive(FormatFeature.STORED_EXTENSIONS),
+              context);
       case Statement.DefinePublication define -> Publications.define(define.change(), context);
       case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
       case Statement.DefineTrigger define -> Triggers.define(define.change(), context);
@@ -74,7 +78,7 @@ final class DdlDispatcher {
       }
       case Statement.CreateSequence create -> DdlStatements.createSequence(create, context);
       case Statement.ConfigureZone zone -> {
-        services.version().require(5, "CONFIGURE ZONE");
+        services.version().require(FormatFeature.PLACEMENT, "CONFIGURE ZONE");
         yield ZoneChanges.configure(zone, context, services.ranges()::localities);
       }
       case Statement.Comment comment -> DdlStatements.comment(comment, context);

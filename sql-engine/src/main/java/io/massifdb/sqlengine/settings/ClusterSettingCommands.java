@@ -118,14 +118,18 @@ public final class ClusterSettingCommands {
   }
 
   private void setVersion(@Nullable String value) {
-    if (!NEWEST.equals(value)) {
-      throw new SqlException(
-          SqlState.INVALID_PARAMETER_VALUE,
-          "cluster setting \"version\" can only be set to " + NEWEST,
-          "That is the newest format version of this node. The active version never falls.",
-          null);
+    int active = services.version().active();
+    for (int version = active; version <= VersionRange.THIS_BUILD.newest(); version++) {
+      if (Integer.toString(version).equals(value)) {
+        services.version().finalizeUpgrade(version);
+        return;
+      }
     }
-    services.version().finalizeUpgrade();
+    throw new SqlException(
+        SqlState.INVALID_PARAMETER_VALUE,
+        "cluster setting \"version\" must be between " + active + " and " + NEWEST,
+        "The active version never falls, and cannot pass the newest format version of this node.",
+        null);
   }
 
   private void show(ClusterSettingStatement.Show show, boolean describeRows) {

@@ -9,6 +9,7 @@ import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -222,7 +223,7 @@ public final class CatalogFunctionSignatures {
                             site.context()))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     for (TypeKind kind : TypeKind.values()) {
-      if (kind.isRegistered() && kind != TypeKind.REGTYPE && kind.since() < 6) {
+      if (kind.isRegistered() && kind != TypeKind.REGTYPE && kind.feature() == FormatFeature.BASE) {
         lookUp(registry, kind);
       }
     }

@@ -14,6 +14,7 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.RelationView;
@@ -162,7 +163,7 @@ final class RegisteredNames {
     }
     String name = matcher.group("name") + matcher.group("rest");
     SqlType type = SqlType.fromName(name.strip());
-    if (type != null && type.kind().since() >= 6) {
+    if (type != null && type.kind().feature() != FormatFeature.BASE) {
       // A user's type may have the name, and an extension's may be missing.
       SqlType own = userType(name.strip());
       if (own != null || Extension.of(type) != null) {

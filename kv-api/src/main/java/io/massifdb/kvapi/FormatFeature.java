@@ -1,0 +1,69 @@
+package io.massifdb.kvapi;
+
+/// Everything that nodes of an older format version cannot read, with the version that added it.
+///
+/// A node stores or sends a feature only once its version is active in the cluster, so that the
+/// previous release can run beside it and take over again. Every gate names a feature; version
+/// numbers stand here alone. The constants are in the order of their versions, and the last one
+/// sets the newest version of this build.
+public enum FormatFeature {
+  /// The formats that every node which this build can talk to understands.
+  BASE(2),
+  /// Descriptors as Protocol Buffers messages, and the log of DDL commits.
+  CATALOG_LOG(3),
+  SHUFFLES(4),
+  CLUSTER_SETTINGS(5),
+  /// Zone configurations, and balancing by load.
+  PLACEMENT(5),
+  /// Holds on history, and reads of changes.
+  HISTORY(5),
+  /// Publications, replication slots and the type `pg_lsn`.
+  CHANGE_STREAMS(5),
+  /// Backups, restores and their jobs.
+  BACKUPS(5),
+  BACKUP_SCHEDULES(5),
+  /// The channel REPAIR and its system keys.
+  REPAIR(5),
+  /// The lock modes FOR KEY SHARE and FOR NO KEY UPDATE.
+  KEY_LOCKS(6),
+  /// Routines, triggers, partitions, policies, inverted indexes and defaults of views: the fields
+  /// of descriptors with numbers from 140 on.
+  APPLICATION_OBJECTS(6),
+  /// Ranges, bit strings, text search and other types, their functions, collations, and keys over
+  /// composite values.
+  APPLICATION_TYPES(6),
+  STORED_EXTENSIONS(6),
+  /// Columns of a table's row type follow the changes of that table.
+  TABLE_ROW_TYPES(6),
+  /// Extensions and large objects name their owners by id.
+  OWNERS_BY_ID(7),
+  /// Transactions record the order of their changes to published tables.
+  ORDERED_CHANGES(7),
+  /// Rows do not store the values of index expressions.
+  COMPUTED_INDEX_KEYS(7),
+  /// Definitions store all their dependencies.
+  RECORDED_DEPENDENCIES(7),
+  /// Any field of a descriptor with a number from 1000 on.
+  DESCRIPTOR_FIELDS_FROM_1000(7);
+
+  private final int version;
+
+  FormatFeature(int version) {
+    this.version = version;
+  }
+
+  public int version() {
+    return version;
+  }
+
+  /// A feature of the newest version of this build. When it is active, all are.
+  public static FormatFeature newest() {
+    FormatFeature[] all = values();
+    return all[all.length - 1];
+  }
+
+  /// Returns the one that needs the later version.
+  public static FormatFeature later(FormatFeature first, FormatFeature second) {
+    return second.version > first.version ? second : first;
+  }
+}
