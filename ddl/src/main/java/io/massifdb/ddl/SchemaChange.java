@@ -56,9 +56,14 @@ public record SchemaChange(
    * Existing rows for which {@code violated} is true make the statement fail.
    *
    * @param detail SQL expression over such a row, which gives the error's detail
+   * @param definerId the table or domain whose owner wrote the condition
    */
   public record NewCheck(
-      long tableId, String violated, SqlException error, @Nullable String detail) {
+      long tableId, String violated, SqlException error, @Nullable String detail, long definerId) {
+    public NewCheck(long tableId, String violated, SqlException error, @Nullable String detail) {
+      this(tableId, violated, error, detail, tableId);
+    }
+
     public NewCheck(long tableId, String violated, SqlException error) {
       this(tableId, violated, error, null);
     }

@@ -70,6 +70,8 @@ public final class Sequences {
             schema,
             given == null ? name : last(given),
             context)
+        .withOwner(
+            context.catalog().table(tableId).map(TableDescriptor::owner).orElse(context.user()))
         .ownedBy(tableId, columnId);
   }
 

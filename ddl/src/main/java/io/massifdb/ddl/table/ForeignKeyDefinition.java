@@ -283,7 +283,11 @@ final class ForeignKeyDefinition {
     for (int i = 0; i < key.columnIds().size(); i++) {
       String child = SchemaChange.ROW + "." + quoted(table, key.columnIds().get(i));
       given.add(child + " IS NOT NULL");
-      equal.add("parent_row." + quoted(parent, key.referencedColumnIds().get(i)) + " = " + child);
+      equal.add(
+          "parent_row."
+              + quoted(parent, key.referencedColumnIds().get(i))
+              + " OPERATOR(pg_catalog.=) "
+              + child);
     }
     String absent =
         "NOT EXISTS (SELECT 1 FROM %s.%s AS parent_row WHERE %s)"

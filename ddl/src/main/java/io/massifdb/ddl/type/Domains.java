@@ -239,7 +239,8 @@ public final class Domains {
                   state,
                   "column \"%s\" of table \"%s\" %s".formatted(column.name(), table.name(), what));
 
-          result = result.with(new SchemaChange.NewCheck(table.id(), condition, error));
+          result =
+              result.with(new SchemaChange.NewCheck(table.id(), condition, error, null, type.id()));
         } else if (TypeUses.uses(column.type(), type.type())) {
           throw TypeUses.inUse(type, table, column);
         }

@@ -4,61 +4,48 @@ import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Runs maintenance that evaluates what a table's owner has defined, such as the query of a
- * materialized view or the expression of an index. The owner's routines must not get the rights of
- * whoever maintains the table: they run in the owner's name, and may leave nothing in the session
- * that would run or be read later. PostgreSQL calls that a security-restricted operation.
- */
+/// Runs work as the role that a [RunAs] names. Restricted work may leave nothing in the session
+/// would run or be read later, even if the owner is the current role: the session may return to a
+/// stronger one. PostgreSQL calls that a security-restricted operation.
 public record OwnerWork(SessionContext session, SessionTransaction transaction) {
-  public void run(TableDescriptor table, Runnable work) {
-    var _ =
-        get(
-            table,
-            () -> {
-              work.run();
-              return table;
-            });
+  public <T extends @Nullable Object> T get(RunAs role, Supplier<T> work) {
+    return switch (role) {
+      case RunAs.Caller _ -> work.get();
+      case RunAs.Owner(String owner, boolean restricted) ->
+          restricted ? restrictedAs(owner, work) : session.user().as(owner, work);
+    };
   }
 
-  public <T> T get(TableDescriptor table, Supplier<T> work) {
-    CatalogSnapshot before = transaction.catalog();
-    // An owner without a role was trusted with everything.
-    if (table.owner().equals(session.user().current()) || before.role(table.owner()).isEmpty()) {
-      return work.get();
-    }
+  private <T extends @Nullable Object> T restrictedAs(String owner, Supplier<T> work) {
     long deferred = transaction.deferredReferences().triggers().added();
     Runnable restoreSettings = session.settings().restorer();
     T result;
     try {
-      result = session.user().restrictedAs(table.owner(), work);
+      result = session.user().restrictedAs(owner, work);
     } finally {
       restoreSettings.run();
     }
     if (transaction.deferredReferences().triggers().added() != deferred) {
       throw refused("fire deferred trigger");
     }
-    if (definesTemporary(before, transaction.catalog())) {
-      throw refused("create temporary objects");
-    }
     return result;
   }
 
-  private static boolean definesTemporary(CatalogSnapshot before, CatalogSnapshot after) {
+  /// Refuses DDL within restricted work that creates or changes a temporary object.
+  public static void requireNoTemporary(CatalogSnapshot before, CatalogSnapshot after) {
     for (DescriptorChange change : after.changesSince(before)) {
       if (change.after() instanceof Relation it
           && CatalogNames.isTemporary(after.schema(it.schemaId()).orElseThrow().name())) {
-        return true;
+        throw refused("create temporary table");
       }
     }
-    return false;
   }
 
   public static SqlException refused(String what) {

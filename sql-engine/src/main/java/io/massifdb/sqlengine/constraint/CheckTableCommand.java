@@ -20,7 +20,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
-import io.massifdb.sqlengine.authorization.OwnerWork;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
@@ -150,7 +150,7 @@ public final class CheckTableCommand {
                   new String[] {
                     table.name(), it.kind().label(), it.object(), it.row(), it.detail()
                   });
-      new OwnerWork(session, transaction).run(table, () -> check(table, report));
+      executor.own().run(RunAs.ownerOf(table, transaction.catalog()), _ -> check(table, report));
     }
     if (transaction.inBlock()) {
       transaction.seen();

@@ -6,13 +6,13 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.Names;
-import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.execution.write.Exclusion;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.RowWrites;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -55,7 +55,10 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     String query =
         "SELECT %1$s FROM %2$s AS child_row"
             .formatted(String.join(", ", own), Names.qualified(table, catalog));
-    String repeated = " GROUP BY " + String.join(", ", own) + " HAVING count(*) > 1 LIMIT 1";
+    String repeated =
+        " GROUP BY "
+            + String.join(", ", own)
+            + " HAVING pg_catalog.count(*) OPERATOR(pg_catalog.>) 1 LIMIT 1";
     requireNone(query + match.clauses(", ") + repeated, match, table, index);
     if (keys.hasNulls()) {
       requireNone(
@@ -105,13 +108,22 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
 
   private void requireNone(
       String sql, KeyMatch match, TableDescriptor table, IndexDescriptor index) {
-    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
-      Batch found = cursor.next();
-      if (found != null) {
-        TableLayout layout = layout(table);
-        throw DuplicateKeys.error(
-            layout, layout.index(index.id()), new RowWrites(found).row(0), statements.evaluation());
-      }
-    }
+    var _ =
+        statements.guard(
+            RunAs.forKeyOf(table),
+            sql,
+            match,
+            cursor -> {
+              Batch found = cursor.next();
+              if (found != null) {
+                TableLayout layout = layout(table);
+                throw DuplicateKeys.error(
+                    layout,
+                    layout.index(index.id()),
+                    new RowWrites(found).row(0),
+                    statements.evaluation());
+              }
+              return table;
+            });
   }
 }

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * number and reads a table without an index once.
  */
 public final class KeyMatch {
+  /// The statements run as a table's owner, so the caller's search path must not choose the
+  /// operator.
+  static final String EQUALS = " OPERATOR(pg_catalog.=) ";
+
   private final KeyEvents keys;
   private final List<@Nullable SqlType> parameterTypes = new ArrayList<>();
   private final List<@Nullable Object> parameters = new ArrayList<>();
@@ -63,7 +67,7 @@ public final class KeyMatch {
     source = rows;
     condition =
         IntStream.range(0, columns.size())
-            .mapToObj(i -> "child_row." + columns.get(i) + " = " + column(i))
+            .mapToObj(i -> "child_row." + columns.get(i) + EQUALS + column(i))
             .collect(Collectors.joining(" AND "));
   }
 
@@ -89,7 +93,7 @@ public final class KeyMatch {
       @Nullable Object[] row = rows.get(Math.min(at, rows.size() - 1));
       List<String> parts = new ArrayList<>();
       for (int i = 0; i < columns.size(); i++) {
-        parts.add((single ? "" : "child_row." + columns.get(i) + " = ") + parameter(row, i));
+        parts.add((single ? "" : "child_row." + columns.get(i) + EQUALS) + parameter(row, i));
       }
       all.add(single ? parts.getFirst() : "(" + String.join(" AND ", parts) + ")");
     }

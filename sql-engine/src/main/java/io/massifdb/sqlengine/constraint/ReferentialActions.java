@@ -15,6 +15,7 @@ import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayDeque;
@@ -183,23 +184,30 @@ public final class ReferentialActions {
   }
 
   private void change(Reference reference, String sql, KeyMatch match) {
-    try (ResultCursor cursor = statements.openAction(sql, match, triggers)) {
-      if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
-        // As in PostgreSQL, the new references are checked after the actions that are queued now.
-        cursor.references().noteWritten();
-        cursor.references().checkAtEnd(reference.parent().id());
-      }
-      statements.triggers().asOwnerOf(reference.child(), cursor::drain);
-      ReferenceEvents caused = cursor.references();
-      // Deletions share a statement. Key changes do not: one may go on from where another ended.
-      if (queue.isEmpty()
-          || caused.has(KeyEvents.Kind.UPDATED)
-          || caused.has(KeyEvents.Kind.WRITTEN)
-          || queue.getLast().has(KeyEvents.Kind.WRITTEN)) {
-        queue.add(new ReferenceEvents());
-      }
-      queue.getLast().takeFrom(caused);
+    statements.act(
+        RunAs.forKeyOf(reference.child()),
+        sql,
+        match,
+        triggers,
+        cursor -> drain(reference, cursor));
+  }
+
+  private void drain(Reference reference, ResultCursor cursor) {
+    if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
+      // As in PostgreSQL, the new references are checked after the actions that are queued now.
+      cursor.references().noteWritten();
+      cursor.references().checkAtEnd(reference.parent().id());
     }
+    cursor.drain();
+    ReferenceEvents caused = cursor.references();
+    // Deletions share a statement. Key changes do not: one may go on from where another ended.
+    if (queue.isEmpty()
+        || caused.has(KeyEvents.Kind.UPDATED)
+        || caused.has(KeyEvents.Kind.WRITTEN)
+        || queue.getLast().has(KeyEvents.Kind.WRITTEN)) {
+      queue.add(new ReferenceEvents());
+    }
+    queue.getLast().takeFrom(caused);
   }
 
   /** Fails if a row refers to one of the keys and no row has it, or if two rows claim one. */
@@ -242,7 +250,7 @@ public final class ReferentialActions {
     if (missing) {
       List<String> same = new ArrayList<>();
       for (int i = 0; i < own.size(); i++) {
-        same.add("parent_row." + reference.parentColumns().get(i) + " = " + own.get(i));
+        same.add("parent_row." + reference.parentColumns().get(i) + KeyMatch.EQUALS + own.get(i));
       }
       absent =
           " AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
@@ -251,14 +259,18 @@ public final class ReferentialActions {
     String sql =
         "SELECT %s FROM %s AS child_row%s%s LIMIT 1"
             .formatted(String.join(", ", own), child(reference), match.clauses(", "), absent);
-    try (ResultCursor cursor = statements.openGuarding(sql, match)) {
-      Batch found = cursor.next();
-      return found == null
-          ? null
-          : IntStream.range(0, own.size())
-              .mapToObj(i -> Objects.requireNonNull(found.get(0, i)))
-              .toList();
-    }
+    return statements.<@Nullable List<Object>>guard(
+        RunAs.forKeyOf(reference.child()),
+        sql,
+        match,
+        cursor -> {
+          Batch found = cursor.next();
+          return found == null
+              ? null
+              : IntStream.range(0, own.size())
+                  .mapToObj(i -> Objects.requireNonNull(found.get(0, i)))
+                  .toList();
+        });
   }
 
   private String child(Reference reference) {

@@ -12,6 +12,8 @@ import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.sqlengine.authorization.OwnerWork;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.constraint.KeyMatch;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
@@ -20,32 +22,49 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Statements that the server runs for itself inside the session's transaction: without output, and
- * without asking what the user may do.
+ * without asking what the user may do. Each caller states as whom their expressions run.
  */
 public final class InternalExecutor {
   private final PlanExecutor executor;
   private final SessionPlans plans;
   private final SessionTransaction transaction;
+  private final OwnerWork roles;
 
-  InternalExecutor(PlanExecutor executor, SessionPlans plans, SessionTransaction transaction) {
+  InternalExecutor(
+      PlanExecutor executor, SessionPlans plans, SessionTransaction transaction, OwnerWork roles) {
+    this.roles = roles;
     this.executor = executor;
     this.plans = plans;
     this.transaction = transaction;
   }
 
+  /// For reading, printing and comparing values. It refuses to call routines; see [#run].
   public EvaluationContext evaluation() {
-    return executor.evaluation(List.of());
+    return new WithoutRoutines(executor.evaluation(List.of()));
+  }
+
+  /// Runs work that evaluates stored expressions without a statement, such as filling an index.
+  public void run(RunAs role, Consumer<EvaluationContext> work) {
+    var _ =
+        roles.get(
+            role,
+            () -> {
+              work.accept(executor.evaluation(List.of()));
+              return role;
+            });
   }
 
   /** Runs a statement that serves DDL: what it reads must hold at the commit. Returns the rows. */
-  public long define(String sql) {
+  public long define(RunAs role, String sql) {
     transaction.ensure();
-    return define(sql, transaction.catalog());
+    return define(role, sql, transaction.catalog());
   }
 
   /** The transaction's rows, for a check that is validated at the commit. */
@@ -55,33 +74,37 @@ public final class InternalExecutor {
   }
 
   /** Under a catalog that is not the transaction's: that of a change which is half done. */
-  public long define(String sql, CatalogSnapshot catalog) {
+  public long define(RunAs role, String sql, CatalogSnapshot catalog) {
     transaction.ensure();
-    try (ResultCursor cursor =
-        executor.open(plans.under(catalog, sql), evaluation(), /* guards= */ true)) {
-      cursor.drain();
-      executor.consequences(cursor.references());
-      return cursor.rowCount();
-    }
+    PlannedStatement plan = plans.under(catalog, sql);
+    return roles.get(
+        role,
+        () -> {
+          try (ResultCursor cursor =
+              executor.open(plan, executor.evaluation(List.of()), /* guards= */ true)) {
+            cursor.drain();
+            executor.consequences(cursor.references());
+            return cursor.rowCount();
+          }
+        });
   }
 
   /**
    * Runs a statement whose foreign keys somebody else has thought of, under a catalog that shows
    * more than the transaction's; the rows written.
    */
-  public long runUnwatched(String sql, CatalogSnapshot catalog) {
-    return runUnwatched(sql, Arguments.NONE, catalog);
-  }
-
-  public long runUnwatched(String sql, Arguments arguments, CatalogSnapshot catalog) {
+  public long runUnwatched(RunAs role, String sql, CatalogSnapshot catalog) {
     transaction.ensure();
-    return runUnwatched(plans.under(catalog, sql, arguments.types()), arguments);
+    PlannedStatement plan = plans.under(catalog, sql);
+    return roles.get(role, () -> runUnwatched(plan, Arguments.NONE));
   }
 
   /** Runs a statement that holds a query of the user's, under his policies. */
-  public long runUnwatched(String sql, Arguments arguments, CatalogSnapshot catalog, Rights user) {
+  public long runUnwatched(
+      RunAs role, String sql, Arguments arguments, CatalogSnapshot catalog, Rights user) {
     transaction.ensure();
-    return runUnwatched(plans.under(catalog, sql, arguments.types(), user), arguments);
+    PlannedStatement plan = plans.under(catalog, sql, arguments.types(), user);
+    return roles.get(role, () -> runUnwatched(plan, arguments));
   }
 
   private long runUnwatched(PlannedStatement plan, Arguments arguments) {
@@ -98,21 +121,23 @@ public final class InternalExecutor {
   }
 
   /** The one value of a query that holds an expression of the user's, so privileges apply. */
-  public @Nullable Object value(String sql, CatalogSnapshot catalog) {
+  public @Nullable Object value(RunAs role, String sql, CatalogSnapshot catalog) {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
     executor.requireRights(plan);
-    return firstValue(plan);
+    return roles.<@Nullable Object>get(role, () -> firstValue(plan));
   }
 
   /** The one value of a query of our own; null also when it finds no row. */
-  public @Nullable Object ownValue(String sql) {
+  public @Nullable Object ownValue(RunAs role, String sql) {
     transaction.ensure();
-    return firstValue(plans.under(transaction.catalog(), sql));
+    PlannedStatement plan = plans.under(transaction.catalog(), sql);
+    return roles.<@Nullable Object>get(role, () -> firstValue(plan));
   }
 
   private @Nullable Object firstValue(PlannedStatement plan) {
-    try (ResultCursor cursor = executor.open(plan, evaluation(), /* guards= */ false)) {
+    try (ResultCursor cursor =
+        executor.open(plan, executor.evaluation(List.of()), /* guards= */ false)) {
       Batch batch = cursor.next();
       return batch == null ? null : batch.get(0, 0);
     }
@@ -123,19 +148,39 @@ public final class InternalExecutor {
   }
 
   /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
-  public ResultCursor openGuarding(String sql, KeyMatch match) {
-    return open(sql, match, () -> new ReferenceEvents(triggers()));
+  public <T extends @Nullable Object> T guard(
+      RunAs role, String sql, KeyMatch match, Function<ResultCursor, T> reader) {
+    return read(role, sql, match, () -> new ReferenceEvents(triggers()), reader);
   }
 
   /** The same for the action of a foreign key, whose triggers fire with those of its cause. */
-  public ResultCursor openAction(String sql, KeyMatch match, StatementTriggers ofCause) {
-    return open(sql, match, () -> new ReferenceEvents(triggers(), ofCause));
+  public void act(
+      RunAs role,
+      String sql,
+      KeyMatch match,
+      StatementTriggers ofCause,
+      Consumer<ResultCursor> reader) {
+    var _ =
+        read(
+            role,
+            sql,
+            match,
+            () -> new ReferenceEvents(triggers(), ofCause),
+            cursor -> {
+              reader.accept(cursor);
+              return role;
+            });
   }
 
   /**
    * The events are made once the statement has begun, or its own write would count as another's.
    */
-  private ResultCursor open(String sql, KeyMatch match, Supplier<ReferenceEvents> events) {
+  private <T extends @Nullable Object> T read(
+      RunAs role,
+      String sql,
+      KeyMatch match,
+      Supplier<ReferenceEvents> events,
+      Function<ResultCursor, T> reader) {
     StoredRows stored = match.stored();
     PlannedStatement plan =
         stored == null
@@ -143,8 +188,15 @@ public final class InternalExecutor {
             : plans.over(stored, sql);
     ExecutionContext context =
         executor.beginGuarding(plan, match.parameters()).withReferences(events.get());
-    return stored == null
-        ? Executor.execute(plan.plan(), context)
-        : Executor.execute(plan.plan(), context, stored.name(), match.keys());
+    return roles.<T>get(
+        role,
+        () -> {
+          try (ResultCursor cursor =
+              stored == null
+                  ? Executor.execute(plan.plan(), context)
+                  : Executor.execute(plan.plan(), context, stored.name(), match.keys())) {
+            return reader.apply(cursor);
+          }
+        });
   }
 }

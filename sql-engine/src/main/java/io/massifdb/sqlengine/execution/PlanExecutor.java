@@ -23,6 +23,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
+import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.constraint.DeferredReferences;
 import io.massifdb.sqlengine.constraint.ReferentialActions;
@@ -74,7 +75,7 @@ public final class PlanExecutor {
     this.transaction = transaction;
     this.resources = resources;
     this.plans = new SessionPlans(session, services, transaction);
-    this.own = new InternalExecutor(this, plans, transaction);
+    this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
     this.bulk = new BulkLoads(session, services, transaction);
     this.triggers = new SessionTriggers(session, transaction, this);
   }

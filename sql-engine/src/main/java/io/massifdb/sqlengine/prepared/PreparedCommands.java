@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
@@ -127,6 +128,7 @@ public final class PreparedCommands {
     return executor
         .own()
         .value(
+            RunAs.CALLER,
             "SELECT CAST((" + argument.sql() + ") AS " + type.sqlName() + ")",
             transaction.catalog());
   }

@@ -11,6 +11,7 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayList;
@@ -75,13 +76,14 @@ final class ColumnBackfill {
   }
 
   /** Returns whether the statement's new indexes are still empty: updates leave entries in them. */
-  boolean run() {
+  boolean run(RunAs role) {
     if (Truncation.mayMove(table()) && executor.bulk().isLarge(table())) {
-      copy();
+      copy(role);
       return true;
     }
-    new ColumnRewrite(executor.own(), transaction.catalog()).fill(List.copyOf(replaced.values()));
-    updateComputed();
+    new ColumnRewrite(executor.own(), transaction.catalog())
+        .fill(role, List.copyOf(replaced.values()));
+    updateComputed(role);
     return false;
   }
 
@@ -90,7 +92,7 @@ final class ColumnBackfill {
     return table.isMaterializedView() ? table.asTable() : table;
   }
 
-  private void copy() {
+  private void copy(RunAs role) {
     TableDescriptor source = plain(table());
     for (SchemaChange.NewValue value : replaced.values()) {
       source =
@@ -107,7 +109,7 @@ final class ColumnBackfill {
         copy.set(column.name(), value == null ? Names.quoted(column.name()) : value.value());
       }
     }
-    copy.run(transaction.catalog(), source, transaction.catalog(), target);
+    copy.run(role, transaction.catalog(), source, transaction.catalog(), target);
   }
 
   private void movePrimaryIndex() {
@@ -137,7 +139,7 @@ final class ColumnBackfill {
     return table.withIndexes(List.of()).withColumns(columns);
   }
 
-  private void updateComputed() {
+  private void updateComputed(RunAs role) {
     TableDescriptor table = table().withChecks(List.of()).withTriggers(TableTriggers.NONE);
     if (computed.isEmpty()) {
       return;
@@ -158,6 +160,7 @@ final class ColumnBackfill {
         executor
             .own()
             .define(
+                role,
                 "UPDATE %s SET %s"
                     .formatted(Names.qualified(table, catalog), String.join(", ", assignments)),
                 catalog.with(table));

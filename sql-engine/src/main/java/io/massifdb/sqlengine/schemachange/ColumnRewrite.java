@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
   /**
    * @param values of one table
    */
-  void fill(List<SchemaChange.NewValue> values) {
+  void fill(RunAs role, List<SchemaChange.NewValue> values) {
     if (values.isEmpty()) {
       return;
     }
@@ -58,6 +59,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
     }
     var _ =
         statements.define(
+            role,
             "UPDATE " + Names.qualified(both, catalog) + " SET " + String.join(", ", assignments),
             catalog.with(both));
   }

@@ -11,7 +11,6 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import java.util.List;
 
 /**
  * What a transaction's DDL needs around the commit: fences before it; after it, publishing the
@@ -91,6 +90,6 @@ public final class DdlCommit {
   }
 
   private IndexSteps steps() {
-    return new IndexSteps(services, executor.evaluation(List.of()), session.interruption()::check);
+    return new IndexSteps(services, executor.own().evaluation(), session.interruption()::check);
   }
 }

@@ -9,8 +9,9 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.sqlengine.authorization.AccessCheck;
-import io.massifdb.sqlengine.authorization.OwnerWork;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
@@ -32,16 +33,14 @@ final class DdlRows {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final DdlContexts contexts;
-  private final OwnerWork asOwner;
+
   private final InternalExecutor ownStatements;
 
   DdlRows(
       SqlServices services,
       SessionTransaction transaction,
       PlanExecutor executor,
-      DdlContexts contexts,
-      OwnerWork asOwner) {
-    this.asOwner = asOwner;
+      DdlContexts contexts) {
     this.services = services;
     this.transaction = transaction;
     this.executor = executor;
@@ -63,11 +62,10 @@ final class DdlRows {
       Set<Long> knownEmpty) {
     change
         .rewrites()
-        .forEach(it -> new RowRewrite(executor, it).run(before, transaction.catalog()));
-    Set<Long> updated =
-        backfillColumns(
-            change,
-            statement instanceof Statement.CreateIndex || statement instanceof Statement.Reindex);
+        .forEach(it ->
+            new RowRewrite(executor, it)
+                .run(rewriter(it.old().id(), statement, before), before, transaction.catalog()));
+    Set<Long> updated = backfillColumns(change, statement, before);
     change.newIndexes().stream()
         .filter(index -> own.contains(index.tableId()))
         .filter(index -> !knownEmpty.contains(index.tableId()))
@@ -106,6 +104,7 @@ final class DdlRows {
             .map(column -> Names.quoted(column.name()))
             .collect(Collectors.joining(", ", " (", ") "));
     return ownStatements.runUnwatched(
+        table.isMaterializedView() ? ownerOf(table.id()) : RunAs.CALLER,
         "INSERT INTO " + qualified(table.id()) + columns + querySql,
         arguments,
         asTable(table),
@@ -123,9 +122,8 @@ final class DdlRows {
     TableDescriptor view =
         DdlStatements.materializedView(statement, contexts.of(transaction.catalog()));
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
-      asOwner.run(
-          view,
-          () -> ownStatements.runUnwatched("DELETE FROM " + qualified(view.id()), asTable(view)));
+      ownStatements.runUnwatched(
+          ownerOf(view.id()), "DELETE FROM " + qualified(view.id()), asTable(view));
     }
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
@@ -138,25 +136,19 @@ final class DdlRows {
           catalog,
           catalog,
           owner);
-      return asOwner.get(view, () -> insertRows(view, sql, arguments, owner));
+      return insertRows(view, sql, arguments, owner);
     }
     return -1;
   }
 
-  /**
-   * Returns the tables that were updated in place, which leaves entries in their new indexes.
-   *
-   * @param ofIndexes the columns hold the expressions of indexes, and no default of the statement
-   */
-  private Set<Long> backfillColumns(SchemaChange change, boolean ofIndexes) {
+  /** Returns the tables that were updated in place, which leaves entries in their new indexes. */
+  private Set<Long> backfillColumns(
+      SchemaChange change, Statement statement, CatalogSnapshot before) {
     Set<Long> updated = new TreeSet<>();
     for (long table : ColumnBackfill.tables(change)) {
       ColumnBackfill fill =
           new ColumnBackfill(executor, transaction, services.catalog()::newId, change, table);
-      boolean copied =
-          ofIndexes
-              ? asOwner.get(transaction.catalog().table(table).orElseThrow(), fill::run)
-              : fill.run();
+      boolean copied = fill.run(rewriter(table, statement, before));
       if (!copied) {
         updated.add(table);
       }
@@ -167,15 +159,18 @@ final class DdlRows {
   private void fillInside(SchemaChange.NewIndex index, boolean isEmpty) {
     TableDescriptor table = transaction.catalog().table(index.tableId()).orElseThrow();
     IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
-    asOwner.run(table, () -> fill(table, descriptor, isEmpty));
+    ownStatements.run(
+        ownerOf(table.id()), evaluation -> fill(table, descriptor, isEmpty, evaluation));
   }
 
-  private void fill(TableDescriptor table, IndexDescriptor descriptor, boolean isEmpty) {
+  private void fill(
+      TableDescriptor table,
+      IndexDescriptor descriptor,
+      boolean isEmpty,
+      EvaluationContext evaluation) {
     transaction.open().beginStatement();
     if (isEmpty
-        && executor
-            .bulk()
-            .buildIndex(table, descriptor, executor.memoryBudget(), ownStatements.evaluation())) {
+        && executor.bulk().buildIndex(table, descriptor, executor.memoryBudget(), evaluation)) {
       return;
     }
     var _ =
@@ -183,12 +178,12 @@ final class DdlRows {
             new TransactionAccess(transaction.open(), false, true, null),
             table,
             descriptor,
-            ownStatements.evaluation());
+            evaluation);
   }
 
   private boolean isViolated(SchemaChange.NewCheck check) {
     return transaction.catalog().table(check.tableId()).isPresent()
-        && ownStatements.define(ofViolation("1", check)) > 0;
+        && ownStatements.define(ownerOf(check.definerId()), ofViolation("1", check)) > 0;
   }
 
   private String ofViolation(String value, SchemaChange.NewCheck check) {
@@ -200,10 +195,27 @@ final class DdlRows {
     if (isViolated(check)) {
       String detail = check.detail();
       throw detail != null
-              && ownStatements.ownValue(ofViolation(detail, check)) instanceof String text
+              && ownStatements.ownValue(ownerOf(check.definerId()), ofViolation(detail, check))
+                  instanceof String text
           ? check.error().withDetail(text)
           : check.error();
     }
+  }
+
+  private RunAs ownerOf(long id) {
+    CatalogSnapshot catalog = transaction.catalog();
+    return RunAs.ownerOf(catalog.relation(id).orElseThrow(), catalog);
+  }
+
+  /// One pass computes both the DEFAULT or USING of an ALTER TABLE and the table's own expressions.
+  /// It keeps the caller's rights, as in PostgreSQL, only if it can run no code of another role.
+  private RunAs rewriter(long tableId, Statement statement, CatalogSnapshot before) {
+    TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
+    return statement instanceof Statement.Alter
+            && !StoredCode.runsInRewrite(
+                before.table(tableId).orElse(table), table, transaction.catalog())
+        ? RunAs.CALLER
+        : ownerOf(tableId);
   }
 
   private String qualified(long tableId) {

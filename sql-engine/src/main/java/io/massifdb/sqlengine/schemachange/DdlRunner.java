@@ -87,8 +87,7 @@ public final class DdlRunner {
     this.contexts = contexts;
     this.dispatcher = new DdlDispatcher(transaction, executor, services);
     this.fences = new DdlFences(session, transaction);
-    this.rows =
-        new DdlRows(services, transaction, executor, contexts, new OwnerWork(session, transaction));
+    this.rows = new DdlRows(services, transaction, executor, contexts);
     this.databaseUse =
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check);
   }
@@ -159,6 +158,9 @@ public final class DdlRunner {
                 it.detail()));
     if (change.catalog() == before) {
       return;
+    }
+    if (session.user().isRestricted()) {
+      OwnerWork.requireNoTemporary(before, change.catalog());
     }
     executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
     RowRewrite.requireAlone(change);

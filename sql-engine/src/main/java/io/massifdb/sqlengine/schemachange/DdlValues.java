@@ -3,14 +3,19 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -30,10 +35,35 @@ record DdlValues(
   @Override
   public @Nullable String text(String sql, SqlType type) {
 
+    RunAs role = checker(type);
+    DomainType domain = type.domain();
+    if (role.equals(RunAs.CALLER) || domain == null || sql.equals(domain.defaultSql())) {
+      return text(role, sql, type);
+    }
+    // The expression is the caller's; only the domain's checks are its owner's.
+    String plain = text(sql, domain.base());
+    return text(role, plain == null ? "NULL" : Quoting.literal(plain), type);
+  }
+
+  private @Nullable String text(RunAs role, String sql, SqlType type) {
     Object value =
         ownStatements.value(
-            "SELECT CAST((" + sql + ") AS " + name(type) + ")", transaction.catalog());
+            role, "SELECT CAST((" + sql + ") AS " + name(type) + ")", transaction.catalog());
     return value == null ? null : TextFormat.format(value, type, EvaluationContext.NONE);
+  }
+
+  /// The checks of a type run as its owner, unless that would add to the caller's rights.
+  private RunAs checker(SqlType type) {
+    if (type.isArray() && type.domain() == null) {
+      return checker(type.declaredElement());
+    }
+    CatalogSnapshot catalog = transaction.catalog();
+    Rights caller = session.user().rights();
+    Relation defined =
+        StoredCode.mayHaveChecks(type) ? catalog.relation(type.catalogOid()).orElse(null) : null;
+    return defined != null && !defined.owner().equals(caller.user()) && caller.owns(defined.owner())
+        ? RunAs.ownerOf(defined, catalog)
+        : RunAs.CALLER;
   }
 
   /** It means the type whatever the search path is. */

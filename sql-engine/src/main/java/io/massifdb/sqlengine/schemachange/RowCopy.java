@@ -5,8 +5,10 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.copy.TableLoad;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
@@ -48,6 +50,7 @@ final class RowCopy {
 
   /** The caller validates checks and foreign keys, since old rows may break NOT VALID ones. */
   void run(
+      RunAs role,
       CatalogSnapshot sourceCatalog,
       TableDescriptor source,
       CatalogSnapshot targetCatalog,
@@ -80,9 +83,12 @@ final class RowCopy {
                 .withForeignKeys(List.of())
                 .withTriggers(TableTriggers.NONE));
     PlannedStatement insert = executor.plans().under(unchecked, sql, types);
+    executor.own().run(role, evaluation -> copy(query, insert, evaluation));
+  }
+
+  private void copy(PlannedStatement query, PlannedStatement insert, EvaluationContext evaluation) {
     try (TableLoad load = new TableLoad(executor, insert);
-        ResultCursor rows =
-            executor.open(query, executor.evaluation(List.of()), /* guards= */ true)) {
+        ResultCursor rows = executor.open(query, evaluation, /* guards= */ true)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         load.add(batch);
       }

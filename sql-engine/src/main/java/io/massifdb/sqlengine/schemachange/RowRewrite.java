@@ -8,6 +8,7 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.List;
 
@@ -32,7 +33,7 @@ record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
     }
   }
 
-  void run(CatalogSnapshot before, CatalogSnapshot after) {
+  void run(RunAs role, CatalogSnapshot before, CatalogSnapshot after) {
     TableDescriptor old = rewrite.old();
     TableDescriptor table = after.table(old.id()).orElseThrow();
     RowCopy copy = new RowCopy(executor);
@@ -40,7 +41,7 @@ record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
       String oldName = Names.quoted(old.column(column.id()).name());
       copy.set(column.name(), rewrite.values().getOrDefault(column.id(), oldName));
     }
-    copy.run(before, old, after, table);
+    copy.run(role, before, old, after, table);
   }
 
   /** The columns that both have and that are not computed. */

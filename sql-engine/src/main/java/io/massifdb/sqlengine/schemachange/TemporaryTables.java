@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
@@ -57,7 +58,9 @@ public final class TemporaryTables {
           case KEEP -> {}
           case DELETE_ROWS ->
               statements.runUnwatched(
-                  "DELETE FROM ONLY " + Names.qualified(table, catalog), catalog);
+                  RunAs.ownerOf(table, catalog),
+                  "DELETE FROM ONLY " + Names.qualified(table, catalog),
+                  catalog);
           case DROP -> {
             CatalogSnapshot rest =
                 Dependencies.withoutRelation(table, true, contexts.of(transaction.catalog()));

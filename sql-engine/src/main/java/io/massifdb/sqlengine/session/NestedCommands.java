@@ -11,6 +11,7 @@ import io.massifdb.sqlengine.transaction.SessionCommit;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the commands and the DDL of routines as those of the client are run. */
 record NestedCommands(
@@ -25,8 +26,9 @@ record NestedCommands(
     implements NestedStatements.Commands {
   @Override
   public void run(ParsedStatement parsed, Arguments arguments) {
-    if (user.isRestricted() && outlastsStatement(parsed.statement())) {
-      throw OwnerWork.refused("change the state of the session");
+    String lasting = user.isRestricted() ? lastingEffect(parsed.statement()) : null;
+    if (lasting != null) {
+      throw OwnerWork.refused(lasting);
     }
     if (parsed.statement() instanceof Statement.Prepare
         || parsed.statement() instanceof Statement.Deallocate) {
@@ -36,13 +38,18 @@ record NestedCommands(
     runner.runCommand(parsed, arguments, true);
   }
 
-  private static boolean outlastsStatement(Statement statement) {
-    return statement instanceof Statement.Prepare
-        || statement instanceof Statement.Deallocate
-        || statement instanceof Statement.Discard
-        || statement instanceof Statement.Listen
-        || statement instanceof Statement.Unlisten
-        || (statement instanceof Statement.DeclareCursor cursor && cursor.hold());
+  /// How the statement changes the session beyond its own end; null if it does not.
+  private static @Nullable String lastingEffect(Statement statement) {
+    return switch (statement) {
+      case Statement.Prepare _ -> "execute PREPARE";
+      case Statement.Deallocate _ -> "execute DEALLOCATE";
+      case Statement.Discard _ -> "execute DISCARD";
+      case Statement.CloseCursor _ -> "execute CLOSE";
+      case Statement.Listen _ -> "execute LISTEN";
+      case Statement.Unlisten _ -> "execute UNLISTEN";
+      case Statement.DeclareCursor cursor when cursor.hold() -> "create a cursor WITH HOLD";
+      default -> null;
+    };
   }
 
   @Override

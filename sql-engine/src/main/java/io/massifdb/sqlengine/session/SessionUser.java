@@ -74,7 +74,7 @@ public final class SessionUser {
   }
 
   /** As {@link #as}, for routines that the session's user has not chosen to call. */
-  public <T> T restrictedAs(String owner, Supplier<T> work) {
+  public <T extends @Nullable Object> T restrictedAs(String owner, Supplier<T> work) {
     boolean before = restricted;
     restricted = true;
     try {
@@ -84,7 +84,7 @@ public final class SessionUser {
     }
   }
 
-  boolean isRestricted() {
+  public boolean isRestricted() {
     return restricted;
   }
 
@@ -92,7 +92,10 @@ public final class SessionUser {
     if (definer != null) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE,
-          "cannot set parameter \"" + setting + "\" within security-definer function");
+          "cannot set parameter \""
+              + setting
+              + "\" within "
+              + (restricted ? "security-restricted operation" : "security-definer function"));
     }
   }
 

@@ -10,6 +10,7 @@ import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.trigger.TriggerSite;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plpgsql.PlRoutine;
@@ -82,25 +83,6 @@ public final class SessionTriggers implements TriggerSession {
     } finally {
       times = before;
     }
-  }
-
-  /**
-   * Runs the action of a foreign key: the BEFORE triggers that it fires act as the table's owner.
-   */
-  public void asOwnerOf(TableDescriptor table, Runnable action) {
-    if (table.triggers().list().isEmpty() || transaction.catalog().role(table.owner()).isEmpty()) {
-      action.run();
-      return;
-    }
-    var _ =
-        session
-            .user()
-            .as(
-                table.owner(),
-                () -> {
-                  action.run();
-                  return table;
-                });
   }
 
   private @Nullable RecordValue invoke(TriggerCall call) {
@@ -176,6 +158,7 @@ public final class SessionTriggers implements TriggerSession {
   /** The WHEN of a statement trigger reads no column. */
   private boolean holds(Trigger trigger) {
     String query = trigger.conditionSql();
-    return query == null || executor.own().define("SELECT WHERE " + Trigger.conditionOf(query)) > 0;
+    return query == null
+        || executor.own().define(RunAs.CALLER, "SELECT WHERE " + Trigger.conditionOf(query)) > 0;
   }
 }

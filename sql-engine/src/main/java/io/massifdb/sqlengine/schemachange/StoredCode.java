@@ -1,0 +1,48 @@
+package io.massifdb.sqlengine.schemachange;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.EnumType;
+import io.massifdb.expression.type.SqlType;
+
+/// Finds out whether writing a table's rows again can run code that a user wrote.
+final class StoredCode {
+  private StoredCode() {}
+
+  static boolean runsInRewrite(
+      TableDescriptor before, TableDescriptor after, CatalogSnapshot catalog) {
+    return Each.any(after.columns(), it -> mayHaveChecks(it.type()))
+        || Each.any(before.publicColumns(), it -> mayBeCast(it, after))
+        || Each.any(PartitionTree.lineage(catalog, after), StoredCode::computesByUserObject);
+  }
+
+  /// A domain has checks, and a composite, range or array type may hold a domain.
+  static boolean mayHaveChecks(SqlType type) {
+    return type.user() == null
+        ? type.isArray() && mayHaveChecks(type.elementType())
+        : !(type.user() instanceof EnumType);
+  }
+
+  /// The owner of a type can define a function that converts its values.
+  private static boolean mayBeCast(ColumnDescriptor old, TableDescriptor after) {
+    SqlType type = after.column(old.name()).map(ColumnDescriptor::type).orElse(old.type());
+    return !type.equals(old.type()) && (isDefinedByUser(type) || isDefinedByUser(old.type()));
+  }
+
+  private static boolean isDefinedByUser(SqlType type) {
+    return type.user() != null || (type.isArray() && isDefinedByUser(type.elementType()));
+  }
+
+  /// These expressions are immutable, so built-in functions in them do the same for every role.
+  private static boolean computesByUserObject(TableDescriptor table) {
+    return Definition.of(table).stream()
+        .filter(
+            it -> it.kind() == Definition.Kind.GENERATED || it.kind() == Definition.Kind.INDEXED)
+        .flatMap(it -> it.references().stream())
+        .anyMatch(it -> it.objectId() != table.id());
+  }
+}
