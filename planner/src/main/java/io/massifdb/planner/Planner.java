@@ -1,10 +1,13 @@
 package io.massifdb.planner;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.dml.DmlPlanner;
+import io.massifdb.planner.dml.IndexedLayouts;
 import io.massifdb.planner.dml.PartitionWrites;
 import io.massifdb.planner.join.JoinOrder;
 import io.massifdb.planner.metadata.Metadata;
@@ -92,6 +95,12 @@ public final class Planner {
     return new QueryPlanner(catalog, statistics, settings, cluster, trace)
         .translate(condition, column -> column)
         .getFirst();
+  }
+
+  /// The table's layout with the expressions of all its indexes.
+  public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
+    return IndexedLayouts.of(
+        table, new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace));
   }
 
   /// How many rows the plan is expected to deliver; valid for every node of it.

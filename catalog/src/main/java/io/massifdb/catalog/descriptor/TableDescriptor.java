@@ -46,6 +46,9 @@ public record TableDescriptor(
     TableProperties properties)
     implements Relation {
 
+  /// Virtual columns have ids of their own, so that an index uses up no `attnum` of its table.
+  private static final int FIRST_VIRTUAL_ID = 1 << 24;
+
   /// What a relation of this descriptor is.
   public enum Kind {
     TABLE,
@@ -164,11 +167,11 @@ public record TableDescriptor(
         && partitioning().routesAs(other.partitioning());
   }
 
-  /// The columns that statements can name, the hidden ones included.
+  /// The columns that statements can read, the hidden ones included. No row has a virtual one.
   public List<ColumnDescriptor> publicColumns() {
     for (ColumnDescriptor column : columns) {
-      if (!column.state().isPublic()) {
-        return Each.filter(columns, it -> it.state().isPublic());
+      if (!column.state().isPublic() || column.isVirtual()) {
+        return Each.filter(columns, it -> it.state().isPublic() && !it.isVirtual());
       }
     }
     return columns;
@@ -300,11 +303,35 @@ public record TableDescriptor(
 
   /// Other columns; the next id moves beyond them if need be.
   public TableDescriptor withColumns(List<ColumnDescriptor> newColumns) {
-    int next = newColumns.stream().mapToInt(ColumnDescriptor::id).max().orElse(0) + 1;
+    int next =
+        newColumns.stream()
+                .filter(it -> !it.isVirtual())
+                .mapToInt(ColumnDescriptor::id)
+                .max()
+                .orElse(0)
+            + 1;
     return edit(copy -> {
       copy.columns = newColumns;
       copy.nextColumnId = Math.max(next, nextColumnId);
     });
+  }
+
+  public int nextVirtualColumnId() {
+    return Math.max(
+        FIRST_VIRTUAL_ID, columns.stream().mapToInt(ColumnDescriptor::id).max().orElse(0) + 1);
+  }
+
+  /// The expressions in the index's key, and its predicate.
+  public List<ColumnDescriptor> expressionsOf(IndexDescriptor index) {
+    return Each.filter(columns, column -> column.isExpression() && index.uses(column.id()));
+  }
+
+  /// Without the virtual columns and the indexes that use them.
+  public TableDescriptor withoutVirtualColumns() {
+    return withIndexes(
+            Each.filter(
+                indexes, index -> !Each.any(expressionsOf(index), ColumnDescriptor::isVirtual)))
+        .withColumns(Each.filter(columns, column -> !column.isVirtual()));
   }
 
   /// The same table with one column exchanged.

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | index | key | value |
 /// |---|---|---|
-/// | primary | primary key columns | all other columns, and the key columns whose key form loses something |
+/// | primary | primary key columns | all other stored columns, and the key columns whose key form loses something |
 /// | not unique | index columns, then the primary key columns not among them | stored columns, and the lossy ones of the key |
 /// | unique | index columns; when one of them is NULL, then the primary key columns too | primary key columns, stored columns, lossy ones |
 ///
@@ -87,7 +87,7 @@ public record IndexLayout(
     Set<Integer> keyIds = new LinkedHashSet<>(index.columnIds());
     List<Integer> valueIds = new ArrayList<>();
     for (ColumnDescriptor column : table.columns()) {
-      if (!keyIds.contains(column.id()) || isLossy(column.type())) {
+      if (!column.isVirtual() && (!keyIds.contains(column.id()) || isLossy(column.type()))) {
         valueIds.add(column.id());
       }
     }
@@ -217,6 +217,11 @@ public record IndexLayout(
   public boolean hasKeyFrom(int ordinal) {
     return keyOrdinals.contains(ordinal)
         || (inverted != null && Each.any(inverted.parts(), part -> part.ordinal() == ordinal));
+  }
+
+  /// Whether the column decides which entries a row has, or what they hold.
+  public boolean dependsOn(int ordinal) {
+    return condition == ordinal || hasKeyFrom(ordinal) || valueOrdinals.contains(ordinal);
   }
 
   /// Whether it belongs to an EXCLUDE constraint.

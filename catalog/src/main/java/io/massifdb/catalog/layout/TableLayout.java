@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// A table as it is stored: its columns, and one [IndexLayout] for each of its indexes. A *table
 /// row* is an array with one datum for each of [#columns], in that order; all indexes take their
 /// parts from it by ordinal.
+///
+/// @param expressions empty until the planner binds them for a caller that computes index entries
 public record TableLayout(
     long tableId,
     long version,
@@ -20,11 +22,13 @@ public record TableLayout(
     String name,
     List<TableColumn> columns,
     IndexLayout primary,
-    List<IndexLayout> secondaries) {
+    List<IndexLayout> secondaries,
+    List<IndexExpression> expressions) {
 
   public TableLayout {
     columns = List.copyOf(columns);
     secondaries = List.copyOf(secondaries);
+    expressions = List.copyOf(expressions);
   }
 
   public static TableLayout of(TableDescriptor table, String schemaName) {
@@ -37,7 +41,8 @@ public record TableLayout(
               column.type(),
               column.nullable(),
               column.hidden(),
-              column.state()));
+              column.state(),
+              column.isVirtual()));
     }
     List<IndexLayout> secondaries = new ArrayList<>();
     for (IndexDescriptor index : table.indexes()) {
@@ -50,13 +55,29 @@ public record TableLayout(
         table.name(),
         columns,
         IndexLayout.primary(table),
-        secondaries);
+        secondaries,
+        List.of());
+  }
+
+  /// The same rows with some of the secondary indexes, and the expressions that those need.
+  public TableLayout with(List<IndexLayout> indexes, List<IndexExpression> bound) {
+    return new TableLayout(tableId, version, schemaName, name, columns, primary, indexes, bound);
+  }
+
+  /// Whether a decoded row lacks values that its entries in the index depend on.
+  public boolean hasVirtualColumns(IndexLayout index) {
+    for (int i = 0; i < columns.size(); i++) {
+      if (columns.get(i).virtual() && index.dependsOn(i)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// What stands in error messages and plans: of the column behind an index on an expression that.
   static String shownName(TableDescriptor table, ColumnDescriptor column) {
     String expression = column.defaultSql();
-    return column.hidden() && column.isGenerated() && expression != null
+    return column.isExpression() && expression != null
         ? StoredText.readable(expression, table)
         : column.name();
   }

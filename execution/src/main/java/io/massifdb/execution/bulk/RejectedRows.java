@@ -7,6 +7,7 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.execution.write.GeneratedColumns;
+import io.massifdb.execution.write.IndexValues;
 import io.massifdb.execution.write.RowConstraints;
 import io.massifdb.execution.write.RowWrites;
 import io.massifdb.expression.Expression;
@@ -30,6 +31,7 @@ public final class RejectedRows {
   private final TableLayout table;
   private final List<Expressions> columns;
   private final GeneratedColumns generated;
+  private final IndexValues indexValues;
   private final RowConstraints constraints;
   private final EvaluationContext evaluation;
 
@@ -42,6 +44,7 @@ public final class RejectedRows {
             .map(column -> new Expressions(List.of(ExpressionTree.substitute(column, values))))
             .toList();
     this.generated = new GeneratedColumns(plan.generated(), evaluation);
+    this.indexValues = new IndexValues(table, evaluation);
     this.constraints = new RowConstraints(table, plan.checks(), context);
   }
 
@@ -61,7 +64,7 @@ public final class RejectedRows {
         failing = null;
         Batch row = generated.fill(new Batch(1, values));
         constraints.test(row);
-        if (hasDuplicateKey(row, failure)) {
+        if (hasDuplicateKey(indexValues.ofNew(row), failure)) {
           // Of two rows with the key, the second is surely at fault.
           if (duplicate != null) {
             return new Place(i, null);

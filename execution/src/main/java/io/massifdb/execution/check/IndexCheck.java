@@ -9,6 +9,7 @@ import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.EntrySorter;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.write.Exclusion;
+import io.massifdb.execution.write.IndexValues;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
@@ -64,6 +65,7 @@ public final class IndexCheck {
   }
 
   private void checkExclusion(IndexLayout index) {
+    IndexValues values = new IndexValues(table, List.of(index), services.evaluation());
     Exclusion exclusion = new Exclusion(table, index, data, services.evaluation());
     BiConsumer<@Nullable Object[], @Nullable Object[]> conflicts =
         (row, rival) ->
@@ -76,7 +78,9 @@ public final class IndexCheck {
     try (Entries rows = new Entries(data, table.primary(), services.cancelled())) {
       long count = 0;
       for (KeyValue stored = rows.next(); stored != null; stored = rows.next()) {
-        exclusion.note(requireNonNull(decode(table.primary(), stored)));
+        @Nullable Object[] row = requireNonNull(decode(table.primary(), stored));
+        values.ofStored(row);
+        exclusion.note(row);
         if (++count % Batch.CAPACITY == 0) {
           exclusion.findAmongNoted(conflicts);
         }
@@ -86,6 +90,7 @@ public final class IndexCheck {
   }
 
   private boolean scanRows(List<EntrySorter> expected) {
+    IndexValues values = new IndexValues(table, indexes, services.evaluation());
     boolean readable = true;
     try (Entries rows = new Entries(data, table.primary(), services.cancelled())) {
       for (KeyValue stored = rows.next(); stored != null; stored = rows.next()) {
@@ -95,6 +100,7 @@ public final class IndexCheck {
           reportUnreadable(Kind.UNREADABLE_ROW, table.primary(), stored);
           continue;
         }
+        values.ofStored(row);
         for (int i = 0; i < indexes.size(); i++) {
           IndexLayout index = indexes.get(i);
           for (Key key : table.keys(index, row)) {

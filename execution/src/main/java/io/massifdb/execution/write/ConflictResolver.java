@@ -10,9 +10,11 @@ import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
+import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import java.util.ArrayList;
@@ -32,6 +34,8 @@ final class ConflictResolver {
   private final TableLayout table;
   private final ExecutionContext context;
   private final RowWriter writer;
+  private final IndexValues indexValues;
+  private final IndexValues arbiterValues;
   private final LeavingKeys leaving;
   private final RowConstraints constraints;
   private final List<IndexLayout> arbiters;
@@ -59,10 +63,13 @@ final class ConflictResolver {
     this.stale = new StaleRows(plan.table(), context);
     this.references = references;
     this.changed = changed;
-    this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
+    this.generated =
+        new GeneratedColumns(
+            Each.filter(plan.generated(), GeneratedValue::onUpdate), context.evaluation());
     this.table = plan.table();
     this.context = context;
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
+    this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.constraints = RowConstraints.afterConflict(table, plan.checks(), context);
     this.arbiters =
@@ -79,13 +86,16 @@ final class ConflictResolver {
                 conflict.arbiters().isEmpty() || conflict.arbiters().contains(index.indexId()))
             .map(index -> new Exclusion(table, index, context.data(), context.evaluation()))
             .toList();
+    List<IndexLayout> deciding = new ArrayList<>(Each.filter(arbiters, it -> !it.primary()));
+    exclusions.forEach(it -> deciding.add(it.index()));
+    this.arbiterValues = new IndexValues(table, deciding, context.evaluation());
   }
 
   /// Inserts each row or handles its conflict.
   ///
   /// @param written gets each row that was inserted or updated, as it is now and then as it was
   void write(Batch batch, Consumer<@Nullable Object[]> written) {
-    RowWrites source = new RowWrites(batch);
+    RowWrites source = new RowWrites(arbiterValues.ofNew(batch));
     for (int from = 0; from < batch.size(); from += Batch.CAPACITY) {
       context.evaluation().checkCancelled();
       List<@Nullable Object[]> rows = new ArrayList<>();
@@ -186,6 +196,7 @@ final class ConflictResolver {
   }
 
   private @Nullable Object[] insert(@Nullable Object[] row) {
+    indexValues.ofNew(row);
     writer.insert(row);
     references.written(null, row);
     triggers.after(Trigger.Event.INSERT, null, row);
@@ -216,7 +227,8 @@ final class ConflictResolver {
     stale.requireNone(Collections.singletonList(present), "updated");
     Batch filled = generated.fill(assigned);
     constraints.test(filled);
-    @Nullable Object[] row = new RowWrites(filled).row(0);
+    @Nullable Object[] row = new RowWrites(indexValues.ofNew(filled)).row(0);
+    indexValues.ofStored(present);
     leaving.updated(present, row);
     writer.removeOld(present, row);
     writer.addNew(present, row);

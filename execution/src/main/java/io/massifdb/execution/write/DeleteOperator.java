@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// DELETE. A row that the input names several times (DELETE ... USING) is removed once.
 public final class DeleteOperator extends WritingOperator {
   private final RowWriter writer;
+  private final IndexValues indexValues;
   private final LeavingKeys leaving;
   private final ReferenceWatch references;
   private final TargetRows targets;
@@ -22,6 +23,7 @@ public final class DeleteOperator extends WritingOperator {
     this.stale = new StaleRows(table, context);
     this.targets = targets;
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
+    this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.references =
         new ReferenceWatch(
@@ -45,7 +47,7 @@ public final class DeleteOperator extends WritingOperator {
 
   private void delete(Batch batch) {
     stale.requireNone(batch, "deleted");
-    RowWrites old = new RowWrites(batch);
+    RowWrites old = new RowWrites(indexValues.ofStored(batch));
     for (int i = 0; i < batch.size(); i++) {
       @Nullable Object[] row = old.row(i, 0, table.columns().size());
       writer.delete(row);
@@ -54,6 +56,7 @@ public final class DeleteOperator extends WritingOperator {
       triggers.after(Trigger.Event.DELETE, row, null);
     }
     leaving.lock();
+    writer.flush();
     count(Change.DELETE, batch.size());
     returnRows(batch);
   }

@@ -49,6 +49,7 @@ public final class Exclusion {
   private final InvertedLayout layout;
   private final DataAccess data;
   private final EvaluationContext context;
+  private final IndexValues indexValues;
   private final List<BiPredicate<Object, Object>> operators = new ArrayList<>();
   private final List<@Nullable Object[]> noted = new ArrayList<>();
 
@@ -63,6 +64,7 @@ public final class Exclusion {
     this.layout = Objects.requireNonNull(index.inverted());
     this.data = data;
     this.context = context;
+    this.indexValues = new IndexValues(table, List.of(index), context);
     for (InvertedLayout.Part part : layout.parts()) {
       operators.add(
           operator(layout.method().operators().get(operators.size()), part.type(), context));
@@ -228,7 +230,10 @@ public final class Exclusion {
           if (value != null) {
             @Nullable Object[] rival = new @Nullable Object[table.columns().size()];
             table.primary().decode(keys.get(i).bytes(), value, rival);
-            open.forEach(probe -> pairs.accept(probe.row(), rival));
+            indexValues.ofStored(rival);
+            if (index.includes(rival)) {
+              open.forEach(probe -> pairs.accept(probe.row(), rival));
+            }
           }
         }
       }

@@ -28,6 +28,7 @@ public final class InsertOperator extends WritingOperator {
   private final Expressions row;
   private final RowConstraints constraints;
   private final RowWriter writer;
+  private final IndexValues indexValues;
   private final ReferenceWatch references;
   private final @Nullable ConflictUpdate update;
   private final ChangedRows changed;
@@ -54,6 +55,7 @@ public final class InsertOperator extends WritingOperator {
     this.changed = changed;
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context);
+    this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =
         new ReferenceWatch(
@@ -131,7 +133,7 @@ public final class InsertOperator extends WritingOperator {
   }
 
   private Batch insert(Batch batch) {
-    RowWrites rows = new RowWrites(batch);
+    RowWrites rows = new RowWrites(indexValues.ofNew(batch));
     for (int i = 0; i < batch.size(); i++) {
       @Nullable Object[] inserted = rows.row(i);
       writer.insert(inserted);

@@ -1,6 +1,7 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.GivenRows;
@@ -8,6 +9,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.scan.SpanEncoder;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.vector.Batch;
@@ -72,12 +74,14 @@ public final class PipelinedPlans {
       case Update update ->
           update.referenced().isEmpty()
               && update.duties().isEmpty()
+              && hasHarmlessIndexes(update.table())
               && areHarmless(update.row())
               && areHarmless(update.checks(), update.generated(), update.returning())
               && hasKnownKeys(update.input());
       case Delete delete ->
           delete.referenced().isEmpty()
               && delete.duties().isEmpty()
+              && hasHarmlessIndexes(delete.table())
               && areHarmless(delete.returning())
               && hasKnownKeys(delete.input());
       case Insert insert -> isUpsertOfKnownRows(insert);
@@ -111,6 +115,7 @@ public final class PipelinedPlans {
                       new Expressions(insert.row()).evaluate(given, context),
                       given.selection(),
                       given.size()));
+      rows = new IndexValues(insert.table(), context).ofNew(rows);
       for (int i = 0; i < rows.size(); i++) {
         @Nullable Object[] row = new RowWrites(rows).row(i);
         for (IndexLayout index : insert.table().indexes()) {
@@ -146,8 +151,13 @@ public final class PipelinedPlans {
   private static boolean hasGivenRows(Insert insert) {
     return areGiven(insert.input())
         && insert.duties().isEmpty()
+        && hasHarmlessIndexes(insert.table())
         && areHarmless(insert.row())
         && areHarmless(insert.checks(), insert.generated(), insert.returning());
+  }
+
+  private static boolean hasHarmlessIndexes(TableLayout table) {
+    return Each.all(table.expressions(), it -> isHarmless(it.value()));
   }
 
   private static boolean areGiven(PhysicalPlan rows) {

@@ -89,6 +89,7 @@ public record PointWrite(
       @Nullable List<Expression> returning) {
     OldRow old = OldRow.of(input, table);
     if (old == null
+        || !table.expressions().isEmpty()
         || !touchesOnlyPrimary(table, row)
         || Each.any(checks, it -> it.query() != null)) {
       return null;
@@ -188,8 +189,8 @@ public record PointWrite(
         return null;
       }
       for (int i = 0; i < table.columns().size(); i++) {
-        if (!table.columns().get(i).state().isWritten()) {
-          continue; // dropped: what it held does not matter
+        if (!table.columns().get(i).state().isWritten() || table.columns().get(i).virtual()) {
+          continue; // the row holds nothing that matters
         }
         Source source = table.primary().source(table.columns().get(i).id());
         if (!(row.columns.get(i) instanceof Column column)

@@ -11,6 +11,8 @@ import io.massifdb.planner.plan.Locking;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Writes table rows to the primary index and all secondary ones. An index that is being added or
@@ -31,6 +33,9 @@ final class RowWriter {
 
   private final List<KeyValue> pending = new ArrayList<>();
 
+  /// By the id of the index.
+  private final Map<Integer, VerifiedRemovals> verified;
+
   RowWriter(TableLayout table, DataAccess data, EvaluationContext context) {
     this.table = table;
     this.indexes = Each.filter(table.indexes(), index -> index.inverted() == null);
@@ -40,6 +45,23 @@ final class RowWriter {
     this.numbered =
         table.primary().keyOrdinals().stream()
             .anyMatch(ordinal -> table.columns().get(ordinal).hidden());
+    this.verified = table.expressions().isEmpty() ? Map.of() : verifiedRemovals();
+  }
+
+  private Map<Integer, VerifiedRemovals> verifiedRemovals() {
+    Map<Integer, VerifiedRemovals> removals = new TreeMap<>();
+    for (IndexLayout index : indexes) {
+      if (VerifiedRemovals.areNeeded(table, index)) {
+        removals.put(index.indexId(), new VerifiedRemovals(table, index, data));
+      }
+    }
+    return removals;
+  }
+
+  private void flushRemovals() {
+    if (!verified.isEmpty()) {
+      verified.values().forEach(VerifiedRemovals::flush);
+    }
   }
 
   void insert(@Nullable Object[] row) {
@@ -52,6 +74,7 @@ final class RowWriter {
   }
 
   private void insert(IndexLayout index, @Nullable Object[] row) {
+    flushRemovals();
     boolean mayBeTaken = index.mayConflict(row) && !(numbered && index.primary());
     if (mayBeTaken) {
       pending.add(index.entry(row));
@@ -74,6 +97,7 @@ final class RowWriter {
 
   /// Writes what was collected.
   void flush() {
+    flushRemovals();
     if (!pending.isEmpty()) {
       insertPending();
     }
@@ -94,14 +118,20 @@ final class RowWriter {
   void delete(@Nullable Object[] row) {
     inverted.remove(row, null);
     for (IndexLayout index : indexes) {
-      if (index.includes(row)) {
-        delete(index, row);
-      }
+      delete(index, row);
     }
   }
 
   /// While a unique index is built, a row may lack its entry and another row may have the key.
   private void delete(IndexLayout index, @Nullable Object[] row) {
+    VerifiedRemovals removals = verified.get(index.indexId());
+    if (removals != null) {
+      removals.remove(row);
+      return;
+    }
+    if (!index.includes(row)) {
+      return;
+    }
     Key key = index.key(row);
     if (isUnfinishedUnique(index, row)) {
       byte[] present = data.check(List.of(key), Locking.EXCLUSIVE).getFirst();
@@ -117,10 +147,10 @@ final class RowWriter {
   }
 
   /// Whether an update removes the row's entry and inserts another, rather than overwriting it.
-  private static boolean replaces(
+  private boolean replaces(
       IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
     return !index.key(oldRow).equals(index.key(newRow))
-        || (isUnfinishedUnique(index, oldRow)
+        || ((isUnfinishedUnique(index, oldRow) || verified.containsKey(index.indexId()))
             && !Arrays.equals(index.value(oldRow), index.value(newRow)));
   }
 
@@ -129,10 +159,8 @@ final class RowWriter {
   void removeOld(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
     inverted.remove(oldRow, newRow);
     for (IndexLayout index : indexes) {
-      if (!index.includes(oldRow)) {
-        continue;
-      }
       if (!index.state().isWritten()
+          || !index.includes(oldRow)
           || !index.includes(newRow)
           || replaces(index, oldRow, newRow)) {
         delete(index, oldRow);

@@ -71,7 +71,8 @@ final class StaleRows {
     @Nullable Object[] present = new @Nullable Object[old.length];
     table.primary().decode(key.bytes(), value, present);
     for (int i = 0; i < old.length; i++) {
-      if (!table.columns().get(i).state().isWritten()) {
+      // A hidden column is the key, is dropped, or follows from the others.
+      if (table.columns().get(i).hidden()) {
         present[i] = old[i];
       }
     }

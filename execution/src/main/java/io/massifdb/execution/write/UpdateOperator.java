@@ -18,6 +18,7 @@ public final class UpdateOperator extends WritingOperator {
   private final Expressions row;
   private final RowConstraints constraints;
   private final RowWriter writer;
+  private final IndexValues indexValues;
   private final LeavingKeys leaving;
   private final GeneratedColumns generated;
   private final ReferenceWatch references;
@@ -32,6 +33,7 @@ public final class UpdateOperator extends WritingOperator {
     this.row = new Expressions(plan.row());
     this.constraints = new RowConstraints(table, plan.checks(), context);
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
+    this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.references =
@@ -96,10 +98,12 @@ public final class UpdateOperator extends WritingOperator {
   }
 
   /// Returns each new table row followed by its input row.
-  private Batch removeOld(Batch old, Batch assigned) {
-    stale.requireNone(old, "updated");
-    Batch changed = generated.fill(assigned);
-    constraints.test(changed);
+  private Batch removeOld(Batch input, Batch assigned) {
+    stale.requireNone(input, "updated");
+    Batch filled = generated.fill(assigned);
+    constraints.test(filled);
+    Batch changed = indexValues.ofNew(filled);
+    Batch old = indexValues.ofStored(input);
     RowWrites oldRows = new RowWrites(old);
     RowWrites newRows = new RowWrites(changed);
     for (int i = 0; i < old.size(); i++) {

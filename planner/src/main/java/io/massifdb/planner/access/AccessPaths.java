@@ -64,6 +64,13 @@ public final class AccessPaths {
           table, table.primary().keyOrdinals(), tested, locking.ofCandidates(), generated);
     }
 
+    /// Conditions as they are tested on the entries of an index, which may be the primary one.
+    public List<Expression> testedOn(IndexLayout index, List<Expression> conditions) {
+      return generated.isEmpty()
+          ? conditions
+          : Each.map(conditions, it -> IndexExpressions.restore(it, this, index));
+    }
+
     /// With further columns behind the others.
     Read with(Set<Integer> ordinals) {
       Set<Integer> all = new LinkedHashSet<>(output);
@@ -142,7 +149,8 @@ public final class AccessPaths {
   ///
   /// @param first over the ordinals
   public PhysicalPlan first(Read read, FirstRows first) {
-    Read wide = read.with(first.columns());
+    FirstRows ofRows = first.map(it -> IndexExpressions.restore(it, read, read.table().primary()));
+    Read wide = read.with(ofRows.columns());
     Planned whole = plan(wide);
     if (first.keys().isEmpty()) {
       return first.limited(whole.plan());
@@ -157,10 +165,10 @@ public final class AccessPaths {
           indexScans
               ? NearestPaths.plan(wide, first, rows, whole.cost() + rows * SORT_COST, estimator)
               : null;
-      return first.over(wide.output()::indexOf).of(nearest == null ? whole.plan() : nearest);
+      return ofRows.over(wide.output()::indexOf).of(nearest == null ? whole.plan() : nearest);
     }
-    Read keys = read.keysWhere(read.conjuncts()).with(first.columns());
-    PhysicalPlan sorted = first.over(keys.output()::indexOf).sorted(plan(keys).plan());
+    Read keys = read.keysWhere(read.conjuncts()).with(ofRows.columns());
+    PhysicalPlan sorted = ofRows.over(keys.output()::indexOf).sorted(plan(keys).plan());
     return first.limited(TableReads.rows(read, sorted, List.of()));
   }
 

@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
@@ -17,8 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Expressions that indexes hold: a hidden generated column has their value. A condition that has
-/// such an expression in it can read the column instead, and so find the index.
+/// Expressions that indexes hold: a hidden column stands for each. A condition that has such an
+/// expression in it can read the column instead, and so find the index.
 public final class IndexExpressions {
   private IndexExpressions() {}
 
@@ -28,7 +29,7 @@ public final class IndexExpressions {
         ? Each.any(
             table.publicIndexes(),
             index -> HashSharding.isSharded(table, index) || index.method() != null)
-        : Each.any(table.columns(), column -> column.hidden() && column.isGenerated());
+        : Each.any(table.columns(), ColumnDescriptor::isExpression);
   }
 
   /// By the ordinal of their column, over the table row. Only those of public indexes: of others
@@ -38,8 +39,7 @@ public final class IndexExpressions {
         Each.filter(
             table.columns(),
             column ->
-                column.hidden()
-                    && column.isGenerated()
+                column.isExpression()
                     && Each.any(table.publicIndexes(), index -> uses(index, column.id())));
     if (columns.isEmpty()) {
       return Map.of();
@@ -90,6 +90,26 @@ public final class IndexExpressions {
           }
           return part;
         });
+  }
+
+  /// Undoes [#replace] for the columns that a read of this index cannot deliver.
+  static Expression restore(Expression value, AccessPaths.Read read, IndexLayout index) {
+    if (read.generated().isEmpty()) {
+      return value;
+    }
+    return ExpressionTree.transform(
+        value,
+        part ->
+            part instanceof Column column && !delivers(read.table(), index, column.index())
+                ? read.generated().getOrDefault(column.index(), part)
+                : part);
+  }
+
+  /// Where rows store an expression, those outside the predicates of its indexes lack the value.
+  private static boolean delivers(TableLayout layout, IndexLayout index, int ordinal) {
+    return AccessPaths.covers(layout, index, ordinal)
+        && (!index.primary()
+            || Each.any(layout.secondaries(), it -> it.condition() < 0 && it.hasKeyFrom(ordinal)));
   }
 
   private static boolean isKey(TableLayout layout, int ordinal) {

@@ -44,7 +44,7 @@ final class NearestPaths {
     if (read.locking().locks()
         || ExpressionTree.isVolatile(count)
         || Each.any(
-            read.conjuncts(),
+            read.testedOn(read.table().primary(), read.conjuncts()),
             it -> !ExpressionTree.isPushable(it) || ExpressionTree.isVolatile(it))) {
       return null;
     }
@@ -54,8 +54,9 @@ final class NearestPaths {
     if (SEARCH_COST + fetched * (1 + JoinCosts.SEEK) >= costMax) {
       return null;
     }
+    Expression distance = IndexExpressions.restore(key.value(), read, read.table().primary());
     Nearest nearest =
-        new Nearest(ExpressionTree.mapColumns(key.value(), read.output()::indexOf), count);
+        new Nearest(ExpressionTree.mapColumns(distance, read.output()::indexOf), count);
     return TableReads.through(
         read,
         table ->

@@ -60,7 +60,7 @@ public final class TableReads {
     List<Expression> pushed = new ArrayList<>();
     List<Expression> kept = new ArrayList<>();
     boolean points = !reverse && index.unique() && spans.isPoints(index.keyColumns().size());
-    for (Expression conjunct : rest) {
+    for (Expression conjunct : read.testedOn(index, rest)) {
       (points || ExpressionTree.isPushable(conjunct) ? pushed : kept).add(conjunct);
     }
     Set<Integer> delivered = new LinkedHashSet<>(read.output());
@@ -138,15 +138,16 @@ public final class TableReads {
   private static PhysicalPlan lockedRows(Read read, PhysicalPlan input) {
     TableLayout table = read.table();
     List<Integer> keys = table.primary().keyOrdinals();
+    List<Expression> tested = read.testedOn(table.primary(), read.conjuncts());
     Set<Integer> fetched = new LinkedHashSet<>(read.output());
-    read.conjuncts().forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
+    tested.forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
     List<Integer> inner = List.copyOf(fetched);
     List<OutputColumn> columns = new ArrayList<>(input.columns());
     columns.addAll(outputs(table, inner));
     Expression condition =
         ExpressionTree.and(
             Each.map(
-                read.conjuncts(),
+                tested,
                 conjunct ->
                     ExpressionTree.mapColumns(
                         conjunct, ordinal -> input.columns().size() + inner.indexOf(ordinal))));

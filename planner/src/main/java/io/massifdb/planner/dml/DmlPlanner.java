@@ -1,5 +1,6 @@
 package io.massifdb.planner.dml;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -31,6 +32,7 @@ import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
 import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.sqlfrontend.bind.Heading;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -48,7 +50,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan insert(BoundStatement.Insert statement) {
-    TableLayout table = queries.layout(statement.table());
+    TableLayout table = IndexedLayouts.of(statement.table(), queries);
     PhysicalPlan input = queries.plan(statement.source());
     List<Expression> row = new ArrayList<>();
     for (TableColumn column : table.columns()) {
@@ -77,7 +79,11 @@ public final class DmlPlanner {
         table,
         row,
         checks(statement.table(), table, statement.newRow()),
-        generated(statement.table(), table, statement.newRow()),
+        generated(
+            statement.table(),
+            table,
+            statement.newRow(),
+            update == null ? null : changed(statement.table(), update.assignedColumnIds())),
         References.checks(statement.table(), table, queries, null),
         updates(statement.onConflict())
             ? References.referenced(statement.table(), table, queries.catalog(), null)
@@ -88,7 +94,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan update(BoundStatement.Update statement) {
-    TableLayout table = queries.layout(statement.table());
+    TableLayout table = IndexedLayouts.of(statement.table(), queries);
     int width = table.columns().size();
     PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     List<Expression> row = new ArrayList<>();
@@ -107,14 +113,16 @@ public final class DmlPlanner {
             Set.of(Trigger.Event.UPDATE),
             statement.assignedColumnIds(),
             queries);
-    List<Integer> changed = duties.mayChangeRows() ? null : statement.assignedColumnIds();
+    List<Integer> changed = changed(statement.table(), statement.assignedColumnIds());
     return new Update(
         returning.columns(),
         input,
-        table,
+        IndexedLayouts.forUpdate(table, changed),
         row,
         checks(statement.table(), table, statement.newRow()),
-        generated(statement.table(), table, statement.newRow()),
+        Each.filter(
+            generated(statement.table(), table, statement.newRow(), changed),
+            GeneratedValue::onUpdate),
         References.checks(statement.table(), table, queries, changed),
         References.referenced(statement.table(), table, queries.catalog(), changed),
         returning.expressions(),
@@ -122,7 +130,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan delete(BoundStatement.Delete statement) {
-    TableLayout table = queries.layout(statement.table());
+    TableLayout table = IndexedLayouts.of(statement.table(), queries);
     PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     Returning returning =
         returning(
@@ -152,13 +160,13 @@ public final class DmlPlanner {
 
   /// The query's rows with the whole old table row first, in the order of the layout, and `extra`
   /// further columns behind it. Columns that statements cannot see are fetched by key, dropped ones
-  /// become NULL: nobody reads them any more.
+  /// and virtual ones become NULL.
   private static PhysicalPlan oldRows(
       PhysicalPlan query, TableLayout table, List<Integer> oldColumnIds, int extra) {
     List<Integer> hidden = new ArrayList<>();
     for (int i = 0; i < table.columns().size(); i++) {
       TableColumn column = table.columns().get(i);
-      if (column.state().isWritten() && !oldColumnIds.contains(column.id())) {
+      if (column.state().isWritten() && !column.virtual() && !oldColumnIds.contains(column.id())) {
         hidden.add(i);
       }
     }
@@ -168,7 +176,7 @@ public final class DmlPlanner {
     boolean same = input.columns().size() == table.columns().size() + extra;
     for (int i = 0; i < table.columns().size(); i++) {
       TableColumn column = table.columns().get(i);
-      if (!column.state().isWritten()) {
+      if (!column.state().isWritten() || column.virtual()) {
         same = false;
         projections.add(new Constant(null, column.type()));
         columns.add(new OutputColumn(column.name(), column.type()));
@@ -265,16 +273,44 @@ public final class DmlPlanner {
     return checks;
   }
 
+  /// The ids of the columns that an update assigns, and of the generated ones that read them. Null
+  /// stands for all: a BEFORE trigger may set any column.
+  static @Nullable List<Integer> changed(TableDescriptor table, List<Integer> assigned) {
+    if (PartitionWrites.hasBeforeUpdate(table)) {
+      return null;
+    }
+    List<Integer> changed = new ArrayList<>(assigned);
+    for (ColumnDescriptor column : table.visibleColumns()) {
+      String sql = column.defaultSql();
+      if (column.isGenerated()
+          && sql != null
+          && (!StoredText.isResolved(sql)
+              || !Collections.disjoint(StoredText.ownColumns(sql), assigned))) {
+        changed.add(column.id());
+      }
+    }
+    return changed;
+  }
+
+  /// @param changed see [#changed]
   List<GeneratedValue> generated(
-      TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
+      TableDescriptor descriptor,
+      TableLayout table,
+      BoundStatement.NewRow row,
+      @Nullable List<Integer> changed) {
+    table
+        .expressions()
+        .forEach(it -> Immutability.require(it.value(), descriptor.columns().get(it.ordinal())));
     List<GeneratedValue> values = new ArrayList<>();
     for (BoundStatement.Generated generated : row.generated()) {
       Expression value =
           queries.translate(generated.value(), publicToLayout(descriptor, table, 0)).getFirst();
       Immutability.require(value, generated.column());
-      values.add(new GeneratedValue(table.ordinal(generated.column().id()), value));
+      int id = generated.column().id();
+      values.add(
+          new GeneratedValue(table.ordinal(id), value, changed == null || changed.contains(id)));
     }
-    return Each.map(values, it -> it.computing(values));
+    return values;
   }
 
   private static boolean updates(@Nullable ConflictClause clause) {

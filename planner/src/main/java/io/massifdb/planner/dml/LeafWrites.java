@@ -17,6 +17,7 @@ import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.partition.PartitionKeys;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PartitionTarget;
@@ -65,11 +66,10 @@ final class LeafWrites {
     this.parent = parent;
     this.parentRow = outputs(parent);
     this.table = table;
-    this.layout = queries.layout(table);
+    this.layout = IndexedLayouts.ofLeaf(table, queries);
     this.row = outputs(table);
     Function<String, Expression> above = PartitionKeys.columnsOf(parent.columns());
-    this.fromParent =
-        Each.map(table.columns(), it -> PartitionKeys.stored(table, it, above, queries));
+    this.fromParent = Each.map(table.columns(), it -> PartitionKeys.stored(table, it, above));
     Function<String, Expression> own = PartitionKeys.columnsOf(table.columns());
     this.toParent = Each.map(parent.columns(), it -> PartitionKeys.shown(it, table, own));
     this.newRow = queries.binder(table.databaseId()).newRow(table);
@@ -95,15 +95,15 @@ final class LeafWrites {
   private PartitionTarget updating(Update whole, boolean moves) {
     List<OutputColumn> given = concat(parentRow, whole.input().columns());
     WriteDuties duties = duties(Set.of(Trigger.Event.UPDATE));
-    List<Integer> changed = duties.mayChangeRows() ? null : assigned;
+    List<Integer> changed = DmlPlanner.changed(table, assigned);
     Update update =
         new Update(
             given,
             withOldRow(given, parentRow.size()),
-            layout,
+            IndexedLayouts.forUpdate(layout, changed),
             shifted(fromParent, row.size()),
             checks(whole.checks()),
-            plans.generated(table, layout, newRow),
+            Each.filter(plans.generated(table, layout, newRow, changed), GeneratedValue::onUpdate),
             References.checks(table, layout, queries, changed),
             References.referenced(table, layout, queries.catalog(), changed),
             concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),
@@ -163,7 +163,7 @@ final class LeafWrites {
         layout,
         fromParent,
         checks,
-        plans.generated(table, layout, newRow),
+        plans.generated(table, layout, newRow, DmlPlanner.changed(table, assigned)),
         References.checks(table, layout, queries, null),
         updates ? References.referenced(table, layout, queries.catalog(), null) : List.of(),
         conflict == null ? null : conflict(conflict),

@@ -69,7 +69,7 @@ public final class PartitionWrites {
             || Each.any(level.partitions(), it -> assignsKey(it, table, assigned)));
   }
 
-  private static boolean hasBeforeUpdate(TableDescriptor leaf) {
+  static boolean hasBeforeUpdate(TableDescriptor leaf) {
     return Each.any(
         leaf.triggers().list(),
         it ->

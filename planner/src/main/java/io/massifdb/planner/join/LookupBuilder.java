@@ -44,7 +44,7 @@ public final class LookupBuilder {
     this.keys = keys;
     this.read = read;
     List<Expression> early = new ArrayList<>();
-    for (Expression conjunct : read.conjuncts()) {
+    for (Expression conjunct : read.testedOn(index, read.conjuncts())) {
       (ExpressionTree.isPushable(conjunct) ? early : late).add(conjunct);
     }
     Set<Integer> all = new LinkedHashSet<>(read.output());

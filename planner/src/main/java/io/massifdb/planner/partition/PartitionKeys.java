@@ -91,19 +91,16 @@ public final class PartitionKeys {
     return name -> requireNonNull(byName.get(name), name);
   }
 
-  /// What a leaf stores in one of its columns.
+  /// What a leaf stores in one of its columns. The writer computes the expressions of indexes.
   ///
   /// @param columns of a partitioned table above it, by name
   public static Expression stored(
-      TableDescriptor leaf,
-      ColumnDescriptor column,
-      Function<String, Expression> columns,
-      QueryPlanner queries) {
+      TableDescriptor leaf, ColumnDescriptor column, Function<String, Expression> columns) {
     if (leaf.hasImplicitKey() && leaf.primary().columnIds().contains(column.id())) {
       return columns.apply(Partitioning.ROW_ID);
     }
-    return column.state().isWritten() && (!column.hidden() || column.isGenerated())
-        ? value(leaf, column, columns, queries)
+    return column.state().isWritten() && !column.hidden()
+        ? columns.apply(column.name())
         : new Expression.Constant(null, column.type());
   }
 

@@ -20,6 +20,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,7 +75,7 @@ public final class ConstraintCheck {
         .withColumns(
             table.columns().stream()
                 .map(it -> it.withNullable(!key.contains(it.id())))
-                .map(it -> it.state().isPublic() ? it.withHidden(false) : it)
+                .map(it -> it.state().isPublic() && !it.isVirtual() ? it.withHidden(false) : it)
                 .toList());
   }
 
@@ -84,7 +85,7 @@ public final class ConstraintCheck {
         String condition = name(table, column.id()) + " IS NULL";
         find(Kind.NOT_NULL_VIOLATION, column.name(), condition, List.of(column.id()));
       }
-      if (column.hidden() && column.isGenerated()) {
+      if (column.isExpression()) {
         findOutdated(column);
       }
     }
@@ -109,12 +110,17 @@ public final class ConstraintCheck {
     }
   }
 
-  /** A hidden column holds the value of an index expression, or of a partial index's predicate. */
+  /** Rows store the expressions and the predicate of an index from before format 7. */
   private void findOutdated(ColumnDescriptor column) {
-    String condition =
-        "%s IS DISTINCT FROM (%s)".formatted(name(table, column.id()), column.defaultSql());
+    String stored = name(table, column.id());
     for (IndexDescriptor index : table.publicIndexes()) {
       if (index.uses(column.id())) {
+        String included = Objects.requireNonNullElse(index.predicateSql(), "true");
+        String condition =
+            index.conditionColumnId() == column.id()
+                ? "(%s IS TRUE) <> ((%s) IS TRUE)".formatted(stored, included)
+                : "CASE WHEN (%s) THEN %s IS DISTINCT FROM (%s) END"
+                    .formatted(included, stored, column.defaultSql());
         find(Kind.WRONG_ENTRY, index.name(), condition, List.of(column.id()));
       }
     }

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.Expression;
@@ -128,6 +129,12 @@ public final class StatementPlanner {
     return casts(catalog, databaseId)
         .during(
             () -> planner.condition(binder.valueCondition(condition, type), catalog, statistics));
+  }
+
+  /** The table's layout with the expressions of its indexes, from which entries can be computed. */
+  public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
+    return casts(catalog, table.databaseId())
+        .during(() -> new Planner(PlannerSettings.DEFAULT).indexedLayout(table, catalog));
   }
 
   /** A publication's stored row filter, over the table's public columns. */

@@ -67,7 +67,7 @@ public record RelationView(
     /// `pg_attribute.attidentity`.
     public String identity() {
       return switch (filling) {
-        case DEFAULT, GENERATED -> "";
+        case DEFAULT, GENERATED, VIRTUAL -> "";
         case IDENTITY_ALWAYS -> "a";
         case IDENTITY_BY_DEFAULT -> "d";
       };

@@ -28,6 +28,7 @@ import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rex.RexNode;
@@ -108,7 +109,7 @@ public final class TableExpressions {
     Scope scope = Scope.root(binding, AccessLog.NONE);
     List<BoundStatement.Generated> generated = new ArrayList<>();
     for (ColumnDescriptor column : table.columns()) {
-      if (column.isGenerated() && column.state().isWritten()) {
+      if (column.isGenerated() && !column.hidden()) {
         Expr value = parse(requireNonNull(column.defaultSql()));
         generated.add(
             new BoundStatement.Generated(
@@ -116,7 +117,9 @@ public final class TableExpressions {
       }
     }
     List<BoundStatement.Check> checks = new ArrayList<>();
-    for (CheckConstraint check : table.checks()) {
+    // PostgreSQL documents this order, and applications tell errors by the constraint's name.
+    for (CheckConstraint check :
+        table.checks().stream().sorted(Comparator.comparing(CheckConstraint::name)).toList()) {
       Expr condition = parse(check.expressionSql());
       checks.add(
           new BoundStatement.Check(

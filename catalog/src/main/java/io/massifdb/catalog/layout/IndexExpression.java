@@ -1,0 +1,16 @@
+package io.massifdb.catalog.layout;
+
+import io.massifdb.expression.Expression;
+
+/// How the hidden column of an index's expression or predicate is computed.
+///
+/// @param ordinal of the column in the table row
+/// @param value over the table row
+/// @param inOldRows whether rows that are read bring the value along, as those of an index from
+///   before format 7 do
+/// @param forAllRows whether an older node may read the stored value of a row outside the index's
+///   predicate
+/// @param repeatable whether a row is sure to give the same value again. A routine, for one, can be
+///   replaced
+public record IndexExpression(
+    int ordinal, Expression value, boolean inOldRows, boolean forAllRows, boolean repeatable) {}

@@ -1,0 +1,114 @@
+package io.massifdb.execution.write;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.plan.Locking;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// Removes entries from an ordered index whose expressions may give other values than when the
+/// entries were written, as after CREATE OR REPLACE FUNCTION. Deleting the computed key unseen
+/// would leave the real entry behind, and could remove that of another row. So the entry is read
+/// first, and if it is not there the index is searched for it.
+final class VerifiedRemovals {
+  private static final int EXPECTED_MAX = 1000;
+  private static final int LOST_MAX = 100_000;
+
+  private final TableLayout table;
+  private final IndexLayout index;
+  private final DataAccess data;
+
+  /// Whether the predicate is in doubt, and a row outside it still tells where its entry would be.
+  private final boolean probesExcludedRows;
+
+  private final List<Expected> expected = new ArrayList<>();
+
+  /// The primary keys of the rows whose entries were not where they were expected.
+  private final Set<Key> lost = new TreeSet<>();
+
+  private record Expected(Key entry, Key row, boolean included) {}
+
+  VerifiedRemovals(TableLayout table, IndexLayout index, DataAccess data) {
+    this.table = table;
+    this.index = index;
+    this.data = data;
+    this.probesExcludedRows = !Each.any(table.expressions(), it -> index.hasKeyFrom(it.ordinal()));
+  }
+
+  static boolean areNeeded(TableLayout table, IndexLayout index) {
+    return !index.primary()
+        && Each.any(
+            table.expressions(),
+            it -> !it.repeatable() && !it.inOldRows() && index.dependsOn(it.ordinal()));
+  }
+
+  void remove(@Nullable Object[] row) {
+    if (index.includes(row) || probesExcludedRows) {
+      expected.add(new Expected(index.key(row), table.primary().key(row), index.includes(row)));
+    }
+    if (expected.size() >= EXPECTED_MAX) {
+      removeExpected();
+    }
+    if (lost.size() >= LOST_MAX) {
+      removeLost();
+    }
+  }
+
+  /// Must be called before the index gets new entries.
+  void flush() {
+    if (!expected.isEmpty()) {
+      removeExpected();
+    }
+    if (!lost.isEmpty()) {
+      removeLost();
+    }
+  }
+
+  private void removeExpected() {
+    List<Key> keys = expected.stream().map(Expected::entry).distinct().sorted().toList();
+    List<byte @Nullable []> values = data.check(keys, Locking.EXCLUSIVE);
+    for (Expected each : expected) {
+      byte[] value = values.get(Collections.binarySearch(keys, each.entry));
+      if (value != null && rowOf(each.entry, value).equals(each.row)) {
+        data.delete(each.entry);
+      } else if (each.included && index.state().isPublic()) {
+        lost.add(each.row);
+      }
+    }
+    expected.clear();
+  }
+
+  private void removeLost() {
+    List<Key> found = new ArrayList<>();
+    try (DataAccess.Chunks chunks = data.scanToCheck(KeySpans.of(index.span()))) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        for (KeyValue entry : chunk.pairs()) {
+          Work.checkpoint();
+          if (lost.contains(rowOf(entry.key(), requireNonNull(entry.value())))) {
+            found.add(entry.key());
+          }
+        }
+      }
+    }
+    found.forEach(data::delete);
+    lost.clear();
+  }
+
+  private Key rowOf(Key entry, byte[] value) {
+    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+    index.decode(entry.bytes(), value, row);
+    return table.primary().key(row);
+  }
+}

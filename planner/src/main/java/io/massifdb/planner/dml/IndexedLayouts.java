@@ -1,0 +1,104 @@
+package io.massifdb.planner.dml;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexExpression;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.sqlfrontend.bind.Binder;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Binds the expressions and predicates of a table's indexes into its layout, for the operators
+/// that compute entries.
+public final class IndexedLayouts {
+  private IndexedLayouts() {}
+
+  public static TableLayout of(TableDescriptor table, QueryPlanner queries) {
+    TableLayout layout = queries.layout(table);
+    if (!Each.any(table.columns(), ColumnDescriptor::isExpression)) {
+      return layout;
+    }
+    Binder binder = queries.binder(table.databaseId());
+    IntUnaryOperator ordinals = DmlPlanner.publicToLayout(table, layout, 0);
+    List<IndexExpression> expressions = new ArrayList<>();
+    for (ColumnDescriptor column : Each.filter(table.columns(), ColumnDescriptor::isExpression)) {
+      Expression value =
+          queries.translate(binder.generatedValue(table, column), ordinals).getFirst();
+      boolean stored = !column.isVirtual();
+      expressions.add(
+          new IndexExpression(
+              layout.ordinal(column.id()), value, stored, stored, isRepeatable(value)));
+    }
+    return layout.with(layout.secondaries(), expressions);
+  }
+
+  /// What a range can compute depends on neither session nor catalog, except that the labels of an
+  /// enum can be renamed.
+  private static boolean isRepeatable(Expression value) {
+    return ExpressionTree.isPushable(value)
+        && !ExpressionTree.any(value, IndexedLayouts::mayChange);
+  }
+
+  private static boolean mayChange(Expression node) {
+    return (node instanceof Expression.Call call
+            && (call.function().isStable() || call.function().isGatewayOnly()))
+        || (node.type().kind() != TypeKind.BOOLEAN
+            && Each.any(node.children(), it -> it.type().kind() == TypeKind.ENUM));
+  }
+
+  /// For a partition whose rows are read through its parent, which shows no stored expression.
+  static TableLayout ofLeaf(TableDescriptor leaf, QueryPlanner queries) {
+    TableLayout layout = of(leaf, queries);
+    return layout.expressions().isEmpty()
+        ? layout
+        : layout.with(
+            layout.secondaries(),
+            Each.map(
+                layout.expressions(),
+                it ->
+                    new IndexExpression(
+                        it.ordinal(), it.value(), false, it.forAllRows(), it.repeatable())));
+  }
+
+  /// Leaves out the indexes on virtual columns whose entries an update cannot change, so that their
+  /// expressions are not computed.
+  ///
+  /// @param changed ids of the columns that may get other values; null for all
+  static TableLayout forUpdate(TableLayout layout, @Nullable List<Integer> changed) {
+    if (changed == null || layout.expressions().isEmpty()) {
+      return layout;
+    }
+    Set<Integer> ordinals = new TreeSet<>(Each.map(changed, layout::ordinal));
+    for (IndexExpression it : layout.expressions()) {
+      if (isStored(it, layout)
+          || !Collections.disjoint(ExpressionTree.columns(it.value()), ordinals)) {
+        ordinals.add(it.ordinal());
+      }
+    }
+    List<IndexLayout> indexes =
+        Each.filter(
+            layout.secondaries(),
+            index -> !layout.hasVirtualColumns(index) || Each.any(ordinals, index::dependsOn));
+    return layout.with(
+        indexes,
+        Each.filter(
+            layout.expressions(),
+            it ->
+                isStored(it, layout) || Each.any(indexes, index -> index.dependsOn(it.ordinal()))));
+  }
+
+  private static boolean isStored(IndexExpression expression, TableLayout layout) {
+    return !layout.columns().get(expression.ordinal()).virtual();
+  }
+}
