@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.type.RowType;
@@ -33,7 +34,9 @@ public final class ExtensionUses {
         || (definition.kind() == Definition.Kind.TRIGGER
             && definition.trigger().action().isOf(extension))
         || Extension.alwaysKnownFunctions().stream()
-            .anyMatch(it -> Extension.ofFunction(it) == extension && calls(definition.text(), it));
+            .anyMatch(it ->
+                Extension.of(FunctionLibrary.functions(it).getFirst()) == extension
+                    && calls(definition.text(), it));
   }
 
   private static boolean calls(String text, String function) {

@@ -54,7 +54,6 @@ public final class CryptoFunctions {
           (a, _) -> RawCiphers.run(encrypts, bytes(a, 0), bytes(a, 1), bytes(a, 2), text(a, 3)));
     }
     registerPgp(registry);
-    UuidFunctions.register(registry);
   }
 
   private static void registerPgp(FunctionRegistry registry) {

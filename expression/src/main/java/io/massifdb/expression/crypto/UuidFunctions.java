@@ -13,7 +13,7 @@ import org.apache.commons.codec.digest.DigestUtils;
 import org.jspecify.annotations.Nullable;
 
 /// The functions of `uuid-ossp`, but for `uuid_generate_v4`.
-final class UuidFunctions {
+public final class UuidFunctions {
   /// From the start of the Gregorian calendar to 1970, in steps of 100 ns.
   private static final long EPOCH_TICKS = 0x01b2_1dd2_1381_4000L;
 
@@ -21,7 +21,7 @@ final class UuidFunctions {
 
   private UuidFunctions() {}
 
-  static void register(FunctionRegistry registry) {
+  public static void register(FunctionRegistry registry) {
     registry.strict("uuid_nil() uuid", (_, _) -> new UUID(0, 0));
     for (String space : List.of("dns 0", "url 1", "oid 2", "x500 4")) {
       String[] parts = space.split(" ", -1);

@@ -5,7 +5,6 @@ import io.massifdb.expression.type.SqlType;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +28,6 @@ public enum Extension {
   /// Functions that need no CREATE EXTENSION, since format version 5 had them without.
   private static final Map<String, Extension> ALWAYS_KNOWN =
       Map.of("digest", PGCRYPTO, "hmac", PGCRYPTO, "uuid_generate_v4", UUID_OSSP);
-
-  private static final Pattern OF_TRIGRAMS =
-      Pattern.compile("(strict_)?(word_)?similarity|show_trgm|(show|set)_limit");
-  private static final Pattern OF_CRYPTO =
-      Pattern.compile("crypt|gen_salt|gen_random_bytes|(en|de)crypt(_iv)?|(de)?armor|pgp_.*");
 
   private final String version;
   private final String comment;
@@ -85,33 +79,6 @@ public enum Extension {
 
   /// The owner of the function or operator; null for PostgreSQL's own.
   public static @Nullable Extension of(Function function) {
-    Extension owner = of(function.result());
-    for (SqlType argument : function.arguments()) {
-      owner = owner != null ? owner : of(argument);
-    }
-    if (owner != null) {
-      return owner;
-    }
-    String name = function.name();
-    if (function.isOperator()) {
-      boolean similarity = name.contains("%") || name.contains("<->");
-      return similarity && function.arguments().getFirst().equals(SqlType.TEXT) ? PG_TRGM : null;
-    }
-    return ofFunction(name);
-  }
-
-  /// By the name alone, for functions of PostgreSQL's own types.
-  public static @Nullable Extension ofFunction(String name) {
-    if (name.startsWith("uuid_generate_")
-        || name.startsWith("uuid_ns_")
-        || name.equals("uuid_nil")) {
-      return UUID_OSSP;
-    }
-    if (name.equals("unaccent")) {
-      return UNACCENT;
-    }
-    return OF_TRIGRAMS.matcher(name).matches()
-        ? PG_TRGM
-        : OF_CRYPTO.matcher(name).matches() ? PGCRYPTO : ALWAYS_KNOWN.get(name);
+    return function.origin() instanceof Function.Origin.OfExtension(Extension owner) ? owner : null;
   }
 }

@@ -100,7 +100,8 @@ final class DerivedFunctions {
         Kind.SCALAR,
         function.variadic(),
         function.flags(),
-        collect);
+        collect,
+        function.origin());
   }
 
   private static Function overArray(Function function, Scalar scalar) {
@@ -135,6 +136,7 @@ final class DerivedFunctions {
         Kind.SCALAR,
         false,
         function.flags(),
-        spread);
+        spread,
+        function.origin());
   }
 }

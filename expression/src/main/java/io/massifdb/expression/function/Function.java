@@ -3,6 +3,7 @@ package io.massifdb.expression.function;
 import io.massifdb.expression.aggregate.Accumulator;
 import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import java.util.Iterator;
@@ -25,7 +26,21 @@ public record Function(
     Kind kind,
     boolean variadic,
     Set<Flag> flags,
-    Implementation implementation) {
+    Implementation implementation,
+    Origin origin) {
+
+  /// Who provides a function.
+  public sealed interface Origin {
+    Origin BUILT_IN = new BuiltIn();
+
+    record BuiltIn() implements Origin {}
+
+    record OfExtension(Extension extension) implements Origin {}
+
+    /// A routine that a user created, with its name in SQL.
+    record Routine(long id, String name) implements Origin {}
+  }
+
   /// What a function is called for.
   public enum Kind {
     SCALAR,
@@ -53,6 +68,19 @@ public record Function(
   public Function {
     arguments = List.copyOf(arguments);
     flags = Set.copyOf(flags);
+  }
+
+  /// A built-in function.
+  public Function(
+      String name,
+      List<SqlType> arguments,
+      int optional,
+      SqlType result,
+      Kind kind,
+      boolean variadic,
+      Set<Flag> flags,
+      Implementation implementation) {
+    this(name, arguments, optional, result, kind, variadic, flags, implementation, Origin.BUILT_IN);
   }
 
   /// What a call site knows besides the values.

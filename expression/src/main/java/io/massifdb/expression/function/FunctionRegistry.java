@@ -1,6 +1,7 @@
 package io.massifdb.expression.function;
 
 import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.Function.Kind;
 import io.massifdb.expression.type.SqlType;
@@ -9,6 +10,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the entries of the library. A signature reads `name(type, type) result`; `type=` marks
 /// an argument that may be left out, `variadic type` the last one that may be repeated.
@@ -26,6 +29,7 @@ public final class FunctionRegistry {
     private final Function.Implementation implementation;
     private int optional;
     private boolean variadic;
+    private @Nullable Extension extension;
 
     Entry(String signature, Kind kind, Set<Flag> flags, Function.Implementation implementation) {
       int open = signature.lastIndexOf('(');
@@ -69,14 +73,29 @@ public final class FunctionRegistry {
       return this;
     }
 
+    /// A function that takes or returns a type of an extension belongs to that extension.
     private Function build() {
-      return new Function(name, arguments, optional, result, kind, variadic, flags, implementation);
+      Extension owner = extension != null ? extension : Extension.of(result);
+      for (SqlType argument : arguments) {
+        owner = owner != null ? owner : Extension.of(argument);
+      }
+      Function.Origin origin =
+          owner == null ? Function.Origin.BUILT_IN : new Function.Origin.OfExtension(owner);
+      return new Function(
+          name, arguments, optional, result, kind, variadic, flags, implementation, origin);
     }
   }
 
   /// What is registered from now on is unknown to nodes before this format version.
   void since(int formatVersion) {
     since = formatVersion;
+  }
+
+  /// Registers functions as members of an extension.
+  public void extension(Extension extension, Consumer<FunctionRegistry> members) {
+    int first = entries.size();
+    members.accept(this);
+    entries.subList(first, entries.size()).forEach(it -> it.extension = extension);
   }
 
   private Entry add(Entry entry) {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// A user's routine as the [Function] of a call. Its name is `name?id`, so that no rule takes it
 /// for a built-in one, and its code asks the session's [RoutinePort].
 public final class RoutineFunctions {
-  private static final Pattern NAME = Pattern.compile("(?s)(.+)\\?([0-9]{1,18})");
+  /// How a stored expression names a routine.
+  private static final Pattern STORED_NAME = Pattern.compile("(?s)(.+)\\?([0-9]{1,18})");
 
   private RoutineFunctions() {}
 
@@ -41,27 +42,33 @@ public final class RoutineFunctions {
                           .routines()
                           .accumulator(id, new Function.CallSite(context, types, type));
         };
-    return new Function(name + "?" + id, List.of(), 0, result, kind, false, flags, code);
+    return new Function(
+        name + "?" + id,
+        List.of(),
+        0,
+        result,
+        kind,
+        false,
+        flags,
+        code,
+        new Function.Origin.Routine(id, name));
   }
 
   /// 0 for a built-in function.
   public static long idOf(Function function) {
-    if (!function.isGatewayOnly()) {
-      return 0;
-    }
-    Matcher name = NAME.matcher(function.name());
-    return name.matches() ? Long.parseLong(name.group(2)) : 0;
+    return function.origin() instanceof Function.Origin.Routine routine ? routine.id() : 0;
   }
 
   /// The name that SQL has for any function.
   public static String shownName(Function function) {
-    Matcher name = NAME.matcher(function.name());
-    return name.matches() ? name.group(1) : function.name();
+    return function.origin() instanceof Function.Origin.Routine routine
+        ? routine.name()
+        : function.name();
   }
 
   /// The function of a stored call, as a domain's condition has it; null for a built-in one.
   static @Nullable Function bySignature(String signature) {
-    Matcher name = NAME.matcher(signature.substring(0, signature.lastIndexOf('(')));
+    Matcher name = STORED_NAME.matcher(signature.substring(0, signature.lastIndexOf('(')));
     return name.matches() ? scalar(Long.parseLong(name.group(2)), name.group(1)) : null;
   }
 

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Which statements a routine may run. */
 final class Nestable {
-  private static final String INDEX_CONCURRENTLY = "(?is)drop\\s+index\\s+concurrently\\s.*";
 
   private Nestable() {}
 
@@ -39,13 +38,11 @@ final class Nestable {
   /** The name of a command that is no part of a transaction; null for any other. */
   private static @Nullable String outsideTransactions(ParsedStatement parsed) {
     return switch (parsed.statement()) {
-      case Statement.Analyze _, Statement.Upkeep _
-          when parsed.sql().regionMatches(true, 0, "VACUUM", 0, 6) ->
-          "VACUUM";
+      case Statement.Analyze it when it.vacuum() -> "VACUUM";
+      case Statement.Upkeep it when it.command().equals("VACUUM") -> "VACUUM";
       case Statement.CreateIndex it when it.concurrently() -> "CREATE INDEX CONCURRENTLY";
       case Statement.Reindex it when it.concurrently() -> "REINDEX CONCURRENTLY";
-      case Statement.Drop _ when parsed.sql().matches(INDEX_CONCURRENTLY) ->
-          "DROP INDEX CONCURRENTLY";
+      case Statement.Drop it when it.concurrently() -> "DROP INDEX CONCURRENTLY";
       case Statement.Drop it when it.kind() == Statement.ObjectKind.DATABASE -> "DROP DATABASE";
       case Statement.CreateDatabase _ -> "CREATE DATABASE";
       case Statement.Discard(String what) when !Set.of("plans", "sequences").contains(what) ->

@@ -118,7 +118,7 @@ final class CommandRunner {
       }
       case Statement.Fetch fetch -> cursors.fetch(fetch, arguments, describeRows);
       case Statement.CloseCursor(String name) -> cursors.close(name);
-      case Statement.Analyze analyze -> maintenance.analyze(analyze, parsed);
+      case Statement.Analyze analyze -> maintenance.analyze(analyze);
       case Statement.CheckTable check -> maintenance.checkTable(check, describeRows);
       case Statement.JobStatement job -> jobs.run(job, parsed, arguments, describeRows);
       case Statement.Call call -> calls.run(call, parsed, arguments, describeRows);

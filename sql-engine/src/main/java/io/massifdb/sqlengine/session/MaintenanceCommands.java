@@ -8,7 +8,6 @@ import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.statistics.AnalyzeCommand;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 
 /** ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets. */
@@ -44,11 +43,10 @@ final class MaintenanceCommands {
     this.contexts = contexts;
   }
 
-  void analyze(Statement.Analyze analyze, ParsedStatement parsed) {
+  void analyze(Statement.Analyze analyze) {
     transaction.ensure();
     new AnalyzeCommand(session, services, transaction).run(analyze, writer);
-    boolean vacuum = parsed.sql().regionMatches(true, 0, "VACUUM", 0, "VACUUM".length());
-    writer.commandComplete(vacuum ? "VACUUM" : "ANALYZE");
+    writer.commandComplete(analyze.vacuum() ? "VACUUM" : "ANALYZE");
   }
 
   void checkTable(Statement.CheckTable statement, boolean describeRows) {

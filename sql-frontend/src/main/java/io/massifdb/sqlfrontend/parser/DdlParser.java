@@ -366,9 +366,7 @@ final class DdlParser {
               throw in.unsupported("DROP " + word.value.toUpperCase(java.util.Locale.ROOT), word);
           default -> throw in.syntaxError(word);
         };
-    if (kind == ObjectKind.INDEX) {
-      in.accept("concurrently");
-    }
+    boolean concurrently = kind == ObjectKind.INDEX && in.accept("concurrently");
     boolean ifExists = statements.ifExists();
     List<SqlIdentifier> names = new ArrayList<>();
     do {
@@ -376,7 +374,7 @@ final class DdlParser {
 
     } while (in.accept(COMMA));
     boolean cascade = kind == ObjectKind.DATABASE ? forced() : statements.cascade();
-    return new Statement.Drop(kind, names, ifExists, cascade);
+    return new Statement.Drop(kind, names, ifExists, cascade, concurrently);
   }
 
   /// `WITH (FORCE)` behind DROP DATABASE.

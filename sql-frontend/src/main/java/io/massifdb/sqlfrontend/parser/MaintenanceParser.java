@@ -31,7 +31,7 @@ final class MaintenanceParser {
     options("verbose")
         .forEach(
             name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
-    return new Statement.Analyze(tables());
+    return new Statement.Analyze(tables(), false);
   }
 
   Statement vacuum() throws ParseException {
@@ -40,7 +40,9 @@ final class MaintenanceParser {
     statements.ignored.add(
         Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
-    return analyzes ? new Statement.Analyze(tables) : new Statement.Upkeep("VACUUM", tables, null);
+    return analyzes
+        ? new Statement.Analyze(tables, true)
+        : new Statement.Upkeep("VACUUM", tables, null);
   }
 
   Statement cluster() throws ParseException {

@@ -431,7 +431,12 @@ public sealed interface Statement {
   /// DROP of anything.
   ///
   /// @param cascade with what depends on it; of a database: with the sessions that use it (FORCE)
-  record Drop(ObjectKind kind, List<SqlIdentifier> names, boolean ifExists, boolean cascade)
+  record Drop(
+      ObjectKind kind,
+      List<SqlIdentifier> names,
+      boolean ifExists,
+      boolean cascade,
+      boolean concurrently)
       implements Statement {}
 
   /// What a statement drops, comments on or renames.
@@ -832,7 +837,7 @@ public sealed interface Statement {
   // ---- upkeep and messages
 
   /// ANALYZE; no table means all.
-  record Analyze(List<SqlIdentifier> tables) implements Statement {}
+  record Analyze(List<SqlIdentifier> tables, boolean vacuum) implements Statement {}
 
   record CheckTable(List<SqlIdentifier> tables) implements Statement {}
 

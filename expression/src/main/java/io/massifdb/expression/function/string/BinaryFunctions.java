@@ -8,6 +8,7 @@ import static io.massifdb.expression.function.Arguments.text;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.TextParser;
@@ -37,11 +38,14 @@ public final class BinaryFunctions {
     registry.strict("encode(bytea,text) text", (a, _) -> encode(bytes(a, 0), text(a, 1)));
     registry.strict("decode(text,text) bytea", (a, _) -> decode(text(a, 0), text(a, 1)));
     Encodings.register(registry);
-    for (String name : List.of("gen_random_uuid", "uuid_generate_v4")) {
-      registry
-          .strict(name + "() uuid", (_, site) -> randomUuid(site.context()))
-          .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY);
-    }
+    registerRandomUuid(registry, "gen_random_uuid");
+    registry.extension(Extension.UUID_OSSP, it -> registerRandomUuid(it, "uuid_generate_v4"));
+  }
+
+  private static void registerRandomUuid(FunctionRegistry registry, String name) {
+    registry
+        .strict(name + "() uuid", (_, site) -> randomUuid(site.context()))
+        .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY);
   }
 
   private static UUID randomUuid(EvaluationContext context) {
@@ -104,7 +108,7 @@ public final class BinaryFunctions {
   }
 
   private static void registerDigests(FunctionRegistry registry) {
-    registerNamedDigests(registry);
+    registry.extension(Extension.PGCRYPTO, BinaryFunctions::registerNamedDigests);
     registry.strict(
         "md5(text) text",
         (a, _) ->
