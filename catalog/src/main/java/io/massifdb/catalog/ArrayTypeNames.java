@@ -38,14 +38,15 @@ public final class ArrayTypeNames {
   }
 
   /// The type or table whose arrays have this name.
-  static Optional<Relation> element(
-      List<String> parts, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+  static Optional<Relation> element(List<String> parts, SearchOrder order) {
     List<String> shorter = new ArrayList<>(parts);
     while (shorter.getLast().startsWith("_")) {
       shorter.add(shorter.removeLast().substring(1));
       Optional<Relation> found =
-          CatalogNames.relation(shorter, catalog, databaseId, searchPath)
-              .filter(it -> parts.getLast().equals(of(it.schemaId(), catalog).get(it.id())));
+          order
+              .type(shorter)
+              .filter(
+                  it -> parts.getLast().equals(of(it.schemaId(), order.catalog()).get(it.id())));
       if (found.isPresent()) {
         return found;
       }

@@ -39,6 +39,13 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return installed == null ? null : schemaName(installed.schemaId());
   }
 
+  /// The user's schema in which the extension is installed.
+  public Optional<SchemaDescriptor> home(@Nullable Extension extension) {
+    return Optional.ofNullable(extension)
+        .map(it -> installations().find(it))
+        .flatMap(it -> catalog.schema(it.schemaId()));
+  }
+
   public String schemaName(long id) {
     return catalog.schema(id).map(SchemaDescriptor::name).orElse(SystemSchemas.PG_CATALOG);
   }
@@ -87,11 +94,11 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
   /// The configuration or dictionary of a user's that a name means, unless a built-in one does.
   public @Nullable SearchObject defined(
       SearchObject.Kind kind, List<String> name, List<String> searchPath) {
-    List<String> parts = CatalogNames.withoutDatabase(name, catalog, databaseId);
-    for (String schema : parts.size() == 1 ? searchPath : parts.subList(0, 1)) {
+    for (String schema :
+        new SearchOrder(catalog, databaseId, searchPath).schemasWithoutTemporary(name)) {
       for (SearchObject each : installations().searchObjects()) {
         if (each.kind() == kind
-            && each.name().equals(parts.getLast())
+            && each.name().equals(name.getLast())
             && schemaName(each.schemaId()).equals(schema)) {
           return each;
         }

@@ -1,6 +1,5 @@
 package io.massifdb.catalog;
 
-import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -12,7 +11,8 @@ import java.util.Optional;
 /// along the search path, and the name of the session's own database may stand in front. `pg_temp`
 /// is the session's schema of temporary tables.
 public final class CatalogNames {
-  private static final String TEMPORARY = "pg_temp";
+  /// How SQL names the temporary schema of the session.
+  public static final String TEMPORARY = "pg_temp";
 
   private CatalogNames() {}
 
@@ -60,13 +60,7 @@ public final class CatalogNames {
   /// @throws SqlException as [#withoutDatabase]
   public static Optional<Relation> relation(
       List<String> parts, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
-    if (StoredText.isReference(parts.getLast())) {
-      return catalog.relation(StoredText.objectId(parts.getLast()));
-    }
-    List<String> name = withoutDatabase(parts, catalog, databaseId);
-    return name.size() == 1
-        ? catalog.relation(databaseId, searchPath, name.getFirst())
-        : catalog.relation(databaseId, schema(name.getFirst(), searchPath), name.getLast());
+    return new SearchOrder(catalog, databaseId, searchPath).find(parts, _ -> true);
   }
 
   /// The name, with its schema if that was given.

@@ -1,8 +1,10 @@
 package io.massifdb.catalog;
 
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
@@ -13,7 +15,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Looks up the types that users defined.
@@ -21,48 +23,65 @@ public final class CatalogTypes {
   private CatalogTypes() {}
 
   /// The type that a name of the parser's means; any other type is its own meaning. 42704 when
-  /// there is no such type.
+  /// there is no such type, 42501 when the role may not use its schema.
+  public static SqlType resolve(SqlType type, SearchOrder order, Rights role) {
+    return resolve(type, order, schema -> order.requireUsage(schema, role));
+  }
+
   public static SqlType resolve(
       SqlType type, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
+    return resolve(type, new SearchOrder(catalog, databaseId, searchPath), _ -> {});
+  }
+
+  /// @param usage is told each schema on which the author of the name needs USAGE
+  public static SqlType resolve(SqlType type, SearchOrder order, Consumer<SchemaDescriptor> usage) {
+    CatalogSnapshot catalog = order.catalog();
+    long databaseId = order.databaseId();
     Collation stated = type.statedCollation();
     if (stated != null && stated.isByCodePoints()) {
-      SqlType plain = resolve(type.withCollation(null), catalog, databaseId, searchPath);
+      SqlType plain = resolve(type.withCollation(null), order, usage);
       return new CatalogCollations(catalog, databaseId).declared(plain, stated.name());
     }
     SqlType element = type.element();
     if (element != null && element.kind() == TypeKind.NAMED) {
-      return arrayOf(resolve(element, catalog, databaseId, searchPath));
+      return arrayOf(resolve(element, order, usage));
     }
     if (type.user() instanceof RowType row && !row.isNamed()) {
       return SqlType.row(
           RowType.of(
               row.fields().stream()
-                  .map(field ->
-                      new RowType.Field(
-                          field.name(), resolve(field.type(), catalog, databaseId, searchPath)))
+                  .map(
+                      field -> new RowType.Field(field.name(), resolve(field.type(), order, usage)))
                   .toList()));
     }
     if (!(type.user() instanceof UserType.Name name)) {
       return type;
     }
-    Optional<Relation> found = CatalogNames.relation(name.parts(), catalog, databaseId, searchPath);
-    if (found.isPresent() && found.get() instanceof TypeDescriptor descriptor) {
-      return descriptor.type();
+    order.qualifier(name.parts()).ifPresent(usage);
+    Relation found = order.type(name.parts()).orElse(null);
+    CatalogExtensions extensions = new CatalogExtensions(catalog, databaseId);
+    SqlType added = added(name, extensions);
+    if (found != null && (added == null || hides(found, added, name.parts(), order))) {
+      return definedBy(found);
     }
-    SqlType added = added(name, new CatalogExtensions(catalog, databaseId));
     if (added != null) {
+      extensions.home(Extension.of(added)).ifPresent(usage);
       return added;
     }
-    if (found.isPresent() && found.get() instanceof TableDescriptor table) {
-      return SqlType.row(rowType(table));
-    }
-    Relation ofElements =
-        ArrayTypeNames.element(name.parts(), catalog, databaseId, searchPath).orElse(null);
+    Relation ofElements = ArrayTypeNames.element(name.parts(), order).orElse(null);
     if (ofElements != null) {
       return arrayOf(definedBy(ofElements));
     }
     throw new SqlException(
         SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
+  }
+
+  private static boolean hides(
+      Relation own, SqlType builtIn, List<String> name, SearchOrder order) {
+    Extension owner = Extension.of(builtIn);
+    return (owner == null && own instanceof TypeDescriptor)
+        ? order.precedes(own.schemaId(), SystemSchemas.PG_CATALOG, order.schemasForAddedName(name))
+        : order.hides(own.schemaId(), owner);
   }
 
   private static SqlType definedBy(Relation relation) {

@@ -3,6 +3,7 @@ package io.massifdb.ddl;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -16,7 +17,9 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.deparse.Deparser;
+import io.massifdb.sqlfrontend.system.SystemTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who defines, where names without schema go, and where ids come from.
  *
- * @param searchPath existing schemas of the path, without pg_catalog
+ * @param searchPath the path of a {@link SearchOrder}; it also holds {@code pg_temp} itself if new
+ *     objects go there
  */
 public record DdlContext(
     CatalogSnapshot catalog,
@@ -60,7 +64,10 @@ public record DdlContext(
         changed, databaseId, user, searchPath, newId, values, temporaryName, temporary, trusted);
   }
 
-  /** For CREATE TEMPORARY: the session's own schema, which is made here if need be, comes first. */
+  /**
+   * For CREATE TEMPORARY: the session's own schema, which is made here if need be, takes new
+   * objects.
+   */
   public DdlContext forTemporary() {
     return forTemporary(temporaryName.get());
   }
@@ -68,8 +75,25 @@ public record DdlContext(
   /** For the creation of a relation, which TEMPORARY or a name in `pg_temp` makes temporary. */
   public DdlContext forCreating(SqlIdentifier name, boolean saysTemporary) {
     int parts = name.names.size();
-    boolean named = parts > 1 && CatalogNames.meansTemporary(name.names.get(parts - 2));
+    boolean named =
+        parts > 1
+            ? CatalogNames.meansTemporary(name.names.get(parts - 2))
+            : searchPath.contains(CatalogNames.TEMPORARY);
     return saysTemporary || named ? forTemporary() : this;
+  }
+
+  public SearchOrder order() {
+    return new SearchOrder(catalog, databaseId, searchPath);
+  }
+
+  /** The first permanent schema of users on the search path. */
+  public Optional<String> currentSchema() {
+    return searchPath.stream()
+        .filter(it ->
+            !SystemSchemas.isSystem(it)
+                && !CatalogNames.isTemporary(it)
+                && !CatalogNames.meansTemporary(it))
+        .findFirst();
   }
 
   public Deparser deparser() {
@@ -172,8 +196,9 @@ public record DdlContext(
       with = catalog.with(new SchemaDescriptor(newId.getAsLong(), databaseId, schemaName, user, 1));
     }
     List<String> path = new ArrayList<>(searchPath);
-    path.remove(schemaName);
-    path.addFirst(schemaName);
+    if (!path.contains(schemaName)) {
+      path.addFirst(schemaName);
+    }
     return new DdlContext(
         with, databaseId, user, path, newId, values, temporaryName, true, trusted);
   }
@@ -193,19 +218,15 @@ public record DdlContext(
   public SchemaDescriptor targetSchema(SqlIdentifier name) {
     List<String> parts = CatalogNames.withoutDatabase(name.names, catalog, databaseId);
     if (parts.size() == 1) {
-      if (searchPath.isEmpty()) {
-        throw new SqlException(
-            SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in");
-      }
       return creatable(
           schema(
-              searchPath.stream()
-                  .filter(it -> temporary || !CatalogNames.isTemporary(it))
-                  .findFirst()
-                  .orElseThrow(() ->
-                      new SqlException(
-                          SqlState.INVALID_SCHEMA_NAME,
-                          "no schema has been selected to create in"))));
+              temporary
+                  ? temporaryName.get()
+                  : currentSchema()
+                      .orElseThrow(() ->
+                          new SqlException(
+                              SqlState.INVALID_SCHEMA_NAME,
+                              "no schema has been selected to create in"))));
     }
     String schemaName = parts.getFirst();
     if (CatalogNames.meansTemporary(schemaName)) {
@@ -279,30 +300,26 @@ public record DdlContext(
 
   /** A table, view or sequence. */
   public Optional<Relation> findRelation(SqlIdentifier name) {
-    return find(name).filter(found -> !(found instanceof TypeDescriptor));
+    order().requireUsage(name.names, rights());
+    Optional<Relation> found =
+        order().relation(name.names).filter(it -> !(it instanceof TypeDescriptor));
+    if (found.isPresent()
+        && RelationLookup.find(name.names, order(), SystemTables.standard())
+            .filter(it -> it.system() != null)
+            .isPresent()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: \"" + last(name) + "\" is a system catalog");
+    }
+    return found;
   }
 
   public Optional<TypeDescriptor> findType(SqlIdentifier name) {
-    return find(name)
+    order().requireUsage(name.names, rights());
+    return order()
+        .type(name.names)
         .flatMap(
             found -> found instanceof TypeDescriptor type ? Optional.of(type) : Optional.empty());
-  }
-
-  private Optional<Relation> find(SqlIdentifier name) {
-    List<String> parts = CatalogNames.withoutDatabase(name.names, catalog, databaseId);
-    if (parts.size() > 1) {
-      catalog
-          .schema(databaseId, CatalogNames.schema(parts.getFirst(), searchPath))
-          .ifPresent(this::requireUsage);
-    }
-    return CatalogNames.relation(parts, catalog, databaseId, searchPath);
-  }
-
-  private void requireUsage(SchemaDescriptor schema) {
-    requireUsable(schema);
-    if (!rights().mayUse(schema)) {
-      throw Rights.denied("schema", schema.name());
-    }
   }
 
   /** The type that a name of the parser's means. */
@@ -312,7 +329,7 @@ public record DdlContext(
 
   /** As {@link #resolve}, but a table's row type keeps its name. */
   public SqlType resolveForColumn(SqlType type) {
-    return CatalogTypes.resolve(type, catalog, databaseId, searchPath);
+    return CatalogTypes.resolve(type, order(), rights());
   }
 
   /** A table (not a view) that must exist. */
@@ -342,12 +359,11 @@ public record DdlContext(
 
   /** The table and index of this index name. */
   public Optional<FoundIndex> findIndex(SqlIdentifier name) {
-    List<String> schemas =
-        name.names.size() == 1 ? searchPath : List.of(name.names.get(name.names.size() - 2));
-    for (String schemaName : schemas) {
+    order().requireUsage(name.names, rights());
+    for (String schemaName : order().schemas(name.names)) {
       Optional<SchemaDescriptor> schema = catalog.schema(databaseId, schemaName);
       if (schema.isPresent()) {
-        requireUsage(schema.get());
+
         Optional<TableDescriptor> table = catalog.tableOfIndex(schema.get().id(), last(name));
         if (table.isPresent()) {
           return Optional.of(

@@ -1,8 +1,8 @@
 package io.massifdb.catalog.routine;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -32,14 +32,11 @@ public final class CatalogRoutines {
           .map(it -> current(it, catalog))
           .toList();
     }
-    List<String> parts = CatalogNames.withoutDatabase(name, catalog, databaseId);
     List<String> schemas =
-        parts.size() > 1
-            ? List.of(CatalogNames.schema(parts.getFirst(), searchPath))
-            : Each.filter(searchPath, it -> !CatalogNames.isTemporary(it));
+        new SearchOrder(catalog, databaseId, searchPath).schemasWithoutTemporary(name);
     List<RoutineDescriptor> found = new ArrayList<>();
     for (String schema : schemas) {
-      for (RoutineDescriptor routine : catalog.routines(databaseId, schema, parts.getLast())) {
+      for (RoutineDescriptor routine : catalog.routines(databaseId, schema, name.getLast())) {
         found.add(current(routine, catalog));
       }
     }
@@ -93,12 +90,12 @@ public final class CatalogRoutines {
 
   private static boolean isHiddenByBuiltIn(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
-    List<String> path = CatalogNames.withImplicit(searchPath);
-    String schema = catalog.schema(routine.schemaId()).orElseThrow().name();
-    return path.indexOf("pg_catalog") < path.indexOf(schema)
-        && Each.any(
-            FunctionLibrary.functions(routine.name()),
-            it -> Extension.of(it) == null && areSame(it.arguments(), routine.inputTypes()));
+    SearchOrder order = new SearchOrder(catalog, routine.databaseId(), searchPath);
+    return Each.any(
+        FunctionLibrary.functions(routine.name()),
+        it ->
+            areSame(it.arguments(), routine.inputTypes())
+                && !order.hides(routine.schemaId(), Extension.of(it)));
   }
 
   /// Whether a call of this name may give another value each time, built-in or not.

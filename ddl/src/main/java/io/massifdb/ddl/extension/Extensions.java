@@ -73,9 +73,8 @@ public final class Extensions {
     String schema = create.schema();
     if (schema == null) {
       schema =
-          context.searchPath().stream()
-              .filter(it -> !CatalogNames.isTemporary(it))
-              .findFirst()
+          context
+              .currentSchema()
               .orElseThrow(() ->
                   new SqlException(
                       SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in"));

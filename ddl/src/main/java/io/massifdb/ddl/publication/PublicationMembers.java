@@ -168,9 +168,8 @@ final class PublicationMembers {
     String name =
         !given.isEmpty()
             ? given
-            : context.searchPath().stream()
-                .filter(it -> !CatalogNames.isTemporary(it))
-                .findFirst()
+            : context
+                .currentSchema()
                 .orElseThrow(() ->
                     new SqlException(
                         SqlState.INVALID_SCHEMA_NAME,

@@ -1,7 +1,6 @@
 package io.massifdb.ddl.routine;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -30,8 +29,7 @@ public final class Signatures {
   static SqlType type(TypeName name, DdlContext context) {
     SqlType type =
         name.column().isEmpty()
-            ? CatalogTypes.resolve(
-                name.type(), context.catalog(), context.databaseId(), context.searchPath())
+            ? context.resolveForColumn(name.type())
             : columnType(name.column(), context);
     return type.user() != null ? type : type.withoutModifiers();
   }
@@ -65,6 +63,7 @@ public final class Signatures {
   }
 
   static List<RoutineDescriptor> visible(SqlIdentifier name, DdlContext context) {
+    context.order().requireUsage(name.names, context.rights());
     return CatalogRoutines.visible(
         name.names, context.catalog(), context.databaseId(), context.searchPath());
   }

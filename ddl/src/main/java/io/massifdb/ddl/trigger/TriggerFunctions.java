@@ -2,7 +2,6 @@ package io.massifdb.ddl.trigger;
 
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.CatalogRoutines;
@@ -19,24 +18,25 @@ final class TriggerFunctions {
   private TriggerFunctions() {}
 
   static Trigger.Action action(SqlIdentifier name, List<String> arguments, DdlContext context) {
-    for (Trigger.BuiltIn function : Trigger.BuiltIn.values()) {
-      if (means(name, function, context)) {
-        return new Trigger.Action(0, function, arguments);
-      }
-    }
-    String written = String.join(".", name.names);
+    context.order().requireUsage(name.names, context.rights());
     RoutineDescriptor function =
         CatalogRoutines.visible(
                 name.names, context.catalog(), context.databaseId(), context.searchPath())
             .stream()
             .filter(it -> it.inputs().isEmpty())
             .findFirst()
-            .orElseThrow(() ->
-                new SqlException(
-                    SqlState.UNDEFINED_FUNCTION, "function " + written + "() does not exist"));
-    SchemaDescriptor schema = context.catalog().schema(function.schemaId()).orElseThrow();
-    if (!context.rights().mayUse(schema)) {
-      throw Rights.denied("schema", schema.name());
+            .orElse(null);
+    for (Trigger.BuiltIn builtIn : Trigger.BuiltIn.values()) {
+      if (means(name, builtIn, context)
+          && (function == null
+              || !context.order().hides(function.schemaId(), builtIn.extension()))) {
+        return new Trigger.Action(0, builtIn, arguments);
+      }
+    }
+    String written = String.join(".", name.names);
+    if (function == null) {
+      throw new SqlException(
+          SqlState.UNDEFINED_FUNCTION, "function " + written + "() does not exist");
     }
     if (!context.rights().may("execute", function)) {
       throw Rights.denied("function", function.name());

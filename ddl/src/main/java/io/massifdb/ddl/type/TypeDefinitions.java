@@ -27,10 +27,14 @@ public final class TypeDefinitions {
 
   public static SchemaChange define(TypeChange change, DdlContext context) {
     return switch (change) {
-      case TypeChange.CreateEnum create -> createEnum(create, context);
-      case TypeChange.CreateComposite create -> createComposite(create, context);
-      case TypeChange.CreateRange create -> RangeTypes.create(create, context);
-      case TypeChange.CreateDomain create -> Domains.create(create, context);
+      case TypeChange.CreateEnum create ->
+          createEnum(create, context.forCreating(create.name(), false));
+      case TypeChange.CreateComposite create ->
+          createComposite(create, context.forCreating(create.name(), false));
+      case TypeChange.CreateRange create ->
+          RangeTypes.create(create, context.forCreating(create.name(), false));
+      case TypeChange.CreateDomain create ->
+          Domains.create(create, context.forCreating(create.name(), false));
       case TypeChange.AddLabel add -> addLabel(add, context);
       case TypeChange.RenameLabel(var name, String label, String newLabel) ->
           renameLabel(type(name, false, context), label, newLabel, context);
@@ -56,7 +60,8 @@ public final class TypeDefinitions {
       case TypeChange.RenameDomainCheck rename -> Domains.renameCheck(rename, context);
       case TypeChange.ValidateDomainCheck validate -> Domains.validateCheck(validate, context);
       case TypeChange.AlterFields alter -> CompositeFields.alter(alter, context);
-      case TypeChange.CreateCollation create -> CollationDefinitions.create(create, context);
+      case TypeChange.CreateCollation create ->
+          CollationDefinitions.create(create, context.forCreating(create.name(), false));
       case TypeChange.SetCollationOwner set -> CollationDefinitions.setOwner(set, context);
       case TypeChange.AlterCollation alter -> CollationDefinitions.alter(alter, context);
       case TypeChange.DropCollations drop -> CollationDefinitions.drop(drop, context);

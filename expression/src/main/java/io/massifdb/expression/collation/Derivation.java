@@ -112,6 +112,11 @@ public final class Derivation {
     return type.isCollatable() ? type.withCollation(collation) : type;
   }
 
+  /// The type with the collation of an operation, unless it has one of its own.
+  public static SqlType inherited(@Nullable Collation collation, SqlType type) {
+    return collation == null || type.collation() != null ? type : apply(collation, type);
+  }
+
   private static void requireSearchable(Function function, Collation collation) {
     String name = function.name();
     if (!collation.deterministic() && SEARCHING.matcher(name).matches()) {

@@ -1,11 +1,8 @@
 package io.massifdb.sqlengine.plpgsql;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
@@ -15,7 +12,9 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlengine.session.SessionContext;
+import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
+import io.massifdb.sqlfrontend.system.SystemTables;
 import java.util.List;
 
 /** Looks up the types of declarations. */
@@ -64,20 +63,17 @@ record DeclaredTypes(Surroundings runtime) {
 
   private SqlType inCatalog(SqlType type) {
     SessionContext session = runtime.session();
-    return CatalogTypes.resolve(
-        type, runtime.transaction().catalog(), session.databaseId(), session.searchPath().all());
+    return CatalogTypes.resolve(type, session.searchPath().order(), session.user().rights());
   }
 
   private SqlType row(List<String> name) {
     SessionContext session = runtime.session();
-    Relation relation =
-        CatalogNames.relation(
-                name,
-                runtime.transaction().catalog(),
-                session.databaseId(),
-                session.searchPath().all())
-            .orElse(null);
-    if (relation instanceof TableDescriptor || relation instanceof TypeDescriptor) {
+    SearchOrder order = session.searchPath().order();
+    boolean system =
+        RelationLookup.find(name, order, SystemTables.standard())
+            .filter(it -> it.system() != null)
+            .isPresent();
+    if (!system && order.type(name).isPresent()) {
       return inCatalog(SqlType.named(name));
     }
     // A system table has no type of its own.

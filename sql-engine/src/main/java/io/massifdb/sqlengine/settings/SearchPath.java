@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.settings;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -13,13 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * In which schemas a session looks up names that come without one: those of {@code search_path}
- * that exist and that the user may use, its temporary tables in front. Computed anew when the
- * catalog, the setting or the user has changed. Confined to the session's thread.
+ * that exist and that the user may use, with its temporary schema in front unless the setting
+ * places it. Computed anew when the catalog, the setting or the user has changed. Confined to the
+ * session's thread.
  */
 public final class SearchPath {
   private final SessionTransaction transaction;
@@ -50,7 +53,7 @@ public final class SearchPath {
     return found().named();
   }
 
-  /** Where names are looked up; {@code pg_catalog} is among them only if the setting names it. */
+  /** Where names are looked up: the path of a {@link SearchOrder}. */
   public List<String> all() {
     return found().all();
   }
@@ -61,17 +64,23 @@ public final class SearchPath {
     String current = user.current();
     Found known = found;
     if (known == null || !known.isOf(catalog, setting, current)) {
-      List<String> named = existing(setting, catalog);
+      List<String> named = existing(parse(setting), catalog);
       known = new Found(catalog, setting, current, named, withTemporary(named, catalog));
       found = known;
     }
     return known;
   }
 
-  private List<String> existing(String setting, CatalogSnapshot catalog) {
+  private List<String> existing(List<String> names, CatalogSnapshot catalog) {
     List<String> existing = new ArrayList<>();
-    for (String name : parse(setting)) {
-      String schema = name.equals("$user") ? user.current() : name;
+    for (String name : names) {
+      if (CatalogNames.meansTemporary(name) && !hasTemporarySchema(catalog)) {
+        continue;
+      }
+      String schema =
+          CatalogNames.meansTemporary(name)
+              ? temporarySchema
+              : name.equals("$user") ? user.current() : name;
       boolean exists =
           SystemSchemas.isSystem(schema)
               || catalog.schema(databaseId, schema).filter(user.rights()::mayUse).isPresent();
@@ -84,12 +93,40 @@ public final class SearchPath {
   }
 
   private List<String> withTemporary(List<String> named, CatalogSnapshot catalog) {
-    if (temporarySchema.isEmpty() || catalog.schema(databaseId, temporarySchema).isEmpty()) {
+    if (!hasTemporarySchema(catalog)) {
       return named;
     }
     List<String> all = new ArrayList<>(named);
-    all.addFirst(temporarySchema);
+    if (!named.contains(temporarySchema)) {
+      all.addFirst(temporarySchema);
+    } else if (named.getFirst().equals(temporarySchema)
+        && !named.contains(SystemSchemas.PG_CATALOG)) {
+      // Only a temporary schema that the setting does not name precedes an implicit pg_catalog.
+      all.addFirst(SystemSchemas.PG_CATALOG);
+    }
     return List.copyOf(all);
+  }
+
+  private boolean hasTemporarySchema(CatalogSnapshot catalog) {
+    return !temporarySchema.isEmpty() && catalog.schema(databaseId, temporarySchema).isPresent();
+  }
+
+  /** As {@link #all}, under a catalog in which DDL may just have made the temporary schema. */
+  public List<String> in(CatalogSnapshot catalog) {
+    return withTemporary(existing(parse(settings.get("search_path")), catalog), catalog);
+  }
+
+  public SearchOrder order() {
+    return new SearchOrder(transaction.catalog(), databaseId, all());
+  }
+
+  /** As {@link #all}, followed by {@code pg_temp} itself if the setting sends new objects there. */
+  public List<String> forDefinitions() {
+    List<String> names = parse(settings.get("search_path"));
+    int place = names.indexOf(CatalogNames.TEMPORARY);
+    return place >= 0 && existing(names.subList(0, place), transaction.catalog()).isEmpty()
+        ? Stream.concat(all().stream(), Stream.of(CatalogNames.TEMPORARY)).toList()
+        : all();
   }
 
   /** The name of the schema of this session's temporary tables; empty when it never made one. */
@@ -110,8 +147,10 @@ public final class SearchPath {
    * @throws SqlException 42P01 when there is none, 42809 when it is something else
    */
   public TableDescriptor table(SqlIdentifier name) {
+    order().requireUsage(name.names, user.rights());
     Relation relation =
-        CatalogNames.relation(name.names, transaction.catalog(), databaseId, all())
+        order()
+            .relation(name.names)
             .orElseThrow(() ->
                 new SqlException(
                     SqlState.UNDEFINED_TABLE,

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.type.SqlType;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param user whose policies apply; null where none do, as in a definition
 /// @param stored rows that the caller will hand to the executor
 /// @param variables of the routine in which the statement stands
+/// @param author who needs USAGE on the schemas that the text names; null for the server's own text
 public record BindContext(
     CatalogSnapshot catalog,
     long databaseId,
@@ -28,7 +30,8 @@ public record BindContext(
     List<@Nullable SqlType> parameterTypes,
     @Nullable StoredRows stored,
     Variables variables,
-    @Nullable Rights user) {
+    @Nullable Rights user,
+    @Nullable Rights author) {
 
   // Not compact: other modules would not see the nullness of its parameters.
   public BindContext(
@@ -39,7 +42,8 @@ public record BindContext(
       List<@Nullable SqlType> parameterTypes,
       @Nullable StoredRows stored,
       Variables variables,
-      @Nullable Rights user) {
+      @Nullable Rights user,
+      @Nullable Rights author) {
     this.catalog = catalog;
     this.databaseId = databaseId;
     this.searchPath = List.copyOf(searchPath);
@@ -47,6 +51,7 @@ public record BindContext(
     this.parameterTypes = Collections.unmodifiableList(new ArrayList<>(parameterTypes));
     this.stored = stored;
     this.user = user;
+    this.author = author;
     this.variables = variables;
   }
 
@@ -66,12 +71,13 @@ public record BindContext(
         parameterTypes,
         stored,
         Variables.NONE,
+        null,
         null);
   }
 
   public BindContext withVariables(Variables names) {
     return new BindContext(
-        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names, user);
+        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names, user, author);
   }
 
   /// Without parameters.
@@ -86,11 +92,36 @@ public record BindContext(
 
   public BindContext withParameterTypes(List<@Nullable SqlType> types) {
     return new BindContext(
-        catalog, databaseId, searchPath, systemTables, types, stored, variables, user);
+        catalog, databaseId, searchPath, systemTables, types, stored, variables, user, author);
   }
 
   public BindContext withUser(@Nullable Rights other) {
     return new BindContext(
-        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, variables, other);
+        catalog,
+        databaseId,
+        searchPath,
+        systemTables,
+        parameterTypes,
+        stored,
+        variables,
+        other,
+        other);
+  }
+
+  public BindContext withAuthor(Rights role) {
+    return new BindContext(
+        catalog,
+        databaseId,
+        searchPath,
+        systemTables,
+        parameterTypes,
+        stored,
+        variables,
+        user,
+        role);
+  }
+
+  public SearchOrder order() {
+    return new SearchOrder(catalog, databaseId, searchPath);
   }
 }

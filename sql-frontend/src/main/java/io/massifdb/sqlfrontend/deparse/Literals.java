@@ -11,6 +11,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
 import io.massifdb.sqlfrontend.lexer.NumberLiterals;
 import io.massifdb.sqlfrontend.tree.Expr;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Prints constants. A string is read as the type that its context gives it, and its value is
@@ -86,13 +87,21 @@ final class Literals {
     if (text.matches("[0-9]{1,18}")) {
       return objects.find(Long.parseLong(text));
     }
+    Relation named;
     try {
-      boolean builtIn = type.kind() == TypeKind.REGTYPE && SqlType.fromName(text) != null;
-      return builtIn ? null : objects.find(Quoting.parseIdentifier(text));
+      List<String> name = Quoting.parseIdentifier(text);
+      named =
+          type.kind() == TypeKind.REGCLASS
+              ? objects.find(name)
+              : SqlType.fromName(text) == null ? objects.findType(name) : null;
     } catch (SqlException _) {
       // No name: reading it as its type says what is wrong.
       return null;
     }
+    if (named != null) {
+      objects.requireUsage(named);
+    }
+    return named;
   }
 
   /// PostgreSQL's `get_const_expr`: bare where the parser would find the type by itself.

@@ -2,10 +2,13 @@ package io.massifdb.sqlfrontend.deparse;
 
 import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -17,6 +20,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import java.util.List;
 import java.util.Objects;
@@ -35,24 +39,26 @@ final class ObjectTexts {
     this.extensions = new ExtensionTexts(context, stores);
   }
 
-  /// The user's relation or type that a name means; null when there is none.
+  /// The user's relation that a name means; null when there is none.
   @Nullable Relation find(List<String> name) {
-    if (name.size() == 1) {
-      for (String schema : CatalogNames.withImplicit(context.searchPath())) {
-        if (context
-            .systemTables()
-            .find(schema, name.getFirst())
-            .filter(it -> !it.yields())
-            .isPresent()) {
-          return null;
-        }
-        Relation found = lookUp(List.of(schema, name.getFirst()));
-        if (found != null) {
-          return found;
-        }
-      }
+    return RelationLookup.find(name, context.order(), context.systemTables())
+        .map(RelationLookup.Found::relation)
+        .orElse(null);
+  }
+
+  /// The user's type or table that the name of a type means; null when there is none.
+  @Nullable Relation findType(List<String> name) {
+    return context.order().type(name).orElse(null);
+  }
+
+  /// A constant of a `reg*` type names the object, so its author needs USAGE on the schema.
+  void requireUsage(Relation named) {
+    Rights author = context.author();
+    if (stores && author != null) {
+      context
+          .order()
+          .requireUsage(context.catalog().schema(named.schemaId()).orElseThrow(), author);
     }
-    return lookUp(name);
   }
 
   /// @throws SqlException unless a `regclass` that is no user's relation is an oid, a system table
@@ -61,12 +67,8 @@ final class ObjectTexts {
     if (text.equals("-") || text.matches("[0-9]+")) {
       return;
     }
-    List<String> name =
-        CatalogNames.withoutDatabase(
-            Quoting.parseIdentifier(text), context.catalog(), context.databaseId());
-    List<String> schemas =
-        name.size() == 1 ? CatalogNames.withImplicit(context.searchPath()) : name.subList(0, 1);
-    for (String schema : schemas) {
+    List<String> name = Quoting.parseIdentifier(text);
+    for (String schema : context.order().schemas(name)) {
       if (isSystemTable(schema, name.getLast())
           || context
               .catalog()
@@ -77,12 +79,6 @@ final class ObjectTexts {
       }
     }
     throw new SqlException(SqlState.UNDEFINED_TABLE, "relation \"" + text + "\" does not exist");
-  }
-
-  private @Nullable Relation lookUp(List<String> name) {
-    return CatalogNames.relation(
-            name, context.catalog(), context.databaseId(), context.searchPath())
-        .orElse(null);
   }
 
   private boolean isSystemTable(String schema, String name) {
@@ -113,7 +109,8 @@ final class ObjectTexts {
       return StoredText.relation(relation.id());
     }
     String name = Quoting.identifier(relation.name());
-    Relation found = find(List.of(relation.name()));
+    List<String> bare = List.of(relation.name());
+    Relation found = relation instanceof TypeDescriptor ? findType(bare) : find(bare);
     if (!hidden && found != null && found.id() == relation.id()) {
       return name;
     }
@@ -164,10 +161,10 @@ final class ObjectTexts {
     if (type.isArray() && type.domain() == null) {
       return of(type.elementWithDomain()) + "[]";
     }
-    Relation defined =
-        type.user() instanceof UserType.Name name
-            ? lookUp(name.parts())
-            : type.user() == null ? null : find(type.catalogOid());
+    if (type.user() instanceof UserType.Name) {
+      return of(CatalogTypes.resolve(type, context.order(), _ -> {}));
+    }
+    Relation defined = type.user() == null ? null : find(type.catalogOid());
     if (defined == null && type.row() != null) {
       defined = find(RowType.tableOf(type.catalogOid()));
     }

@@ -175,6 +175,9 @@ public final class Lexer {
     String reference = sql.substring(at, end);
     if (StoredText.isResolved(reference)) {
       at = end;
+      if (end == sql.length() || sql.charAt(end) == ')') {
+        markStored();
+      }
     } else if (StoredText.isOid(reference)) {
       add(
           MassifGrammarConstants.SCONST,
@@ -184,6 +187,16 @@ public final class Lexer {
           end);
     } else {
       add(MassifGrammarConstants.IDENT, reference, true, at, end);
+    }
+  }
+
+  /// A stored text ends here. It is the whole text, or all that the open parenthesis holds.
+  private void markStored() {
+    for (SqlToken token : tokens.reversed()) {
+      if (token.kind == MassifGrammarConstants.LPAREN && token.partner < 0) {
+        return;
+      }
+      token.stored = true;
     }
   }
 

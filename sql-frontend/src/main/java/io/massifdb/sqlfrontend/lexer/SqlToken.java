@@ -23,6 +23,11 @@ public final class SqlToken extends Token {
   /// Of an operator that is written with its schema.
   public @Nullable String schema;
 
+  /// Whether it is part of a stored definition, which names users' objects by id. All other names
+  /// in it are built in, whatever the reader's search path is: else the reader could change the
+  /// meaning of a policy or a check.
+  public boolean stored;
+
   public SqlToken(int kind, String image, String value, boolean quoted, int start, int end) {
     this.kind = kind;
     this.image = image;

@@ -31,10 +31,6 @@ public class QueryParser extends MassifGrammar {
   private final int to;
   private final Nesting nesting;
 
-  /// A stored definition names users' routines by id. All else in it is built in, whatever the
-  /// search path of who reads it: else the reader could change the meaning of a policy or a check.
-  private final boolean stored;
-
   private @Nullable Into into;
   private int parameterCount;
   private @Nullable Changes changes;
@@ -49,7 +45,7 @@ public class QueryParser extends MassifGrammar {
     this.sql = sql;
     this.tokens = tokens;
     this.to = to;
-    this.stored = StoredText.isResolved(sql);
+
     this.nesting = new Nesting(to - from);
   }
 
@@ -371,7 +367,7 @@ public class QueryParser extends MassifGrammar {
 
   @Override
   protected boolean isBuiltIn(SqlIdentifier function) {
-    return stored && !StoredText.isReference(function.names.getLast());
+    return ((SqlToken) token).stored && !StoredText.isReference(function.names.getLast());
   }
 
   /// `schema.symbol`, or the symbol alone.
@@ -392,7 +388,7 @@ public class QueryParser extends MassifGrammar {
   @Override
   protected Expr binary(Token operator, @Nullable Expr left, Expr right) {
     return new Expr.Operator(
-        stored ? SystemSchemas.PG_CATALOG : ((SqlToken) operator).schema,
+        ((SqlToken) operator).stored ? SystemSchemas.PG_CATALOG : ((SqlToken) operator).schema,
         symbol(operator, false),
         left,
         right,
@@ -409,11 +405,14 @@ public class QueryParser extends MassifGrammar {
             ? Expr.Call.of("similar_to_escape", arguments, position)
             : escape == null ? pattern : Expr.Call.of("like_escape", arguments, position);
     return new Expr.Operator(
-        stored ? SystemSchemas.PG_CATALOG : null, symbol(operator, negated), left, right, position);
+        ((SqlToken) operator).stored ? SystemSchemas.PG_CATALOG : null,
+        symbol(operator, negated),
+        left,
+        right,
+        position);
   }
 
-  @Override
-  protected String collation(SqlIdentifier collation) {
+  String collation(SqlIdentifier collation) {
     return collation.names.getLast();
   }
 

@@ -99,6 +99,7 @@ final class TypeNames {
     // Users could give these names to types of their own before there were such built-in ones.
     if (type != null
         && parts.size() == 1
+        && !word.stored
         && type.kind().category() != 'V'
         && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
       return SqlType.named(parts);

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -306,23 +307,17 @@ public final class DatabaseView {
 
   /// The relation that this name means without a schema, by the search path.
   public Optional<RelationView> visible(String name) {
-    Optional<RelationView> yielding = Optional.empty();
-    for (String schema : searchPath()) {
-      Optional<RelationView> found = relation(schema, name);
-      if (SystemTables.standard().find(schema, name).filter(SystemTable::yields).isPresent()) {
-        yielding = found;
-      } else if (found.isPresent()) {
-        return found;
-      }
-    }
-    return yielding;
+    return SearchOrder.first(
+        SystemTables.standard().schemas(List.of(name), order()), schema -> relation(schema, name));
+  }
+
+  public SearchOrder order() {
+    return new SearchOrder(catalog(), context.databaseId(), context.searchPath());
   }
 
   /// The user's type that this name means without a schema.
   public Optional<TypeDescriptor> visibleType(String name) {
-    return CatalogNames.relation(
-            List.of(name), catalog(), context.databaseId(), context.searchPath())
-        .flatMap(found -> type(found.id()));
+    return order().type(List.of(name)).flatMap(found -> type(found.id()));
   }
 
   /// The search path with pg_catalog, which comes first unless the path names it.

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -48,6 +49,13 @@ public final class SystemTables {
 
   public Optional<SystemTable> find(String schema, String name) {
     return Optional.ofNullable(tables.get(new Name(schema, name)));
+  }
+
+  /// The schemas to search for a relation, with `pg_catalog` where its table of that name stands.
+  public List<String> schemas(List<String> name, SearchOrder order) {
+    return find(SystemSchemas.PG_CATALOG, name.getLast()).filter(SystemTable::yields).isPresent()
+        ? order.schemasForAddedName(name)
+        : order.schemas(name);
   }
 
   /// As a table name without schema is looked up: pg_catalog comes before the search path.

@@ -100,7 +100,11 @@ public sealed interface Expr extends Node {
   /// @param type a user's type is still a name
   record Cast(Expr operand, SqlType type, int position) implements Expr {}
 
-  record Collate(Expr operand, String collation, int position) implements Expr {}
+  record Collate(Expr operand, List<String> name, int position) implements Expr {
+    public String collation() {
+      return name.getLast();
+    }
+  }
 
   /// @param operand null when each WHEN has a condition
   record Case(@Nullable Expr operand, List<When> branches, @Nullable Expr otherwise, int position)

@@ -7,6 +7,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,9 @@ final class CollateClauses {
     return value;
   }
 
-  static Value bind(Expr.Collate clause, Value operand, Binding binding) {
+  static Value bind(Expr.Collate clause, Value operand, Scope scope) {
+    Binding binding = scope.binding();
+    scope.usesQualifier(clause.name(), clause.position());
     CatalogCollations known =
         new CatalogCollations(binding.context().catalog(), binding.context().databaseId());
     Collation collation =
@@ -64,7 +67,6 @@ final class CollateClauses {
 
   /// A conversion between strings keeps the collation.
   static SqlType target(SqlType type, Value operand) {
-    Collation kept = operand.type().collation();
-    return kept == null || type.collation() != null ? type : Derivation.apply(kept, type);
+    return Derivation.inherited(operand.type().collation(), type);
   }
 }

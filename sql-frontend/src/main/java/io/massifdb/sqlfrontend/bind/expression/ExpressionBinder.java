@@ -96,7 +96,7 @@ public final class ExpressionBinder {
       case Expr.QuantifiedQuery it -> Value.of(new SubQueries(this).quantified(it));
       case Expr.SubQuery it -> Value.of(new SubQueries(this).of(it));
       case Expr.Cast it -> cast(it);
-      case Expr.Collate it -> CollateClauses.bind(it, bind(it.operand()), binding());
+      case Expr.Collate it -> CollateClauses.bind(it, bind(it.operand()), scope);
       case Expr.Case it -> Value.of(new Conditionals(this).choice(it));
       case Expr.Row it -> new RowValues(binding()).anonymous(expand(it.fields()));
       case Expr.ArrayOf it -> Value.of(new ArrayValues(this).constructor(it));
@@ -131,6 +131,7 @@ public final class ExpressionBinder {
         left == null
             ? List.of(bind(operator.right()))
             : List.of(bind(left), bind(operator.right()));
+    scope.usesQualifier(operator.name(), operator.position());
     RexNode defined = OperatorCalls.bind(operator, operands, this);
     if (defined != null) {
       return Value.of(defined);
@@ -154,7 +155,7 @@ public final class ExpressionBinder {
   }
 
   private Value cast(Expr.Cast cast) {
-    SqlType type = binding().resolve(cast.type(), cast.position());
+    SqlType type = scope.resolve(cast.type(), cast.position());
     Value operand =
         cast.operand() instanceof Expr.ArrayOf array && type.isArray()
             ? new ArrayValues(this).constructor(array, type)

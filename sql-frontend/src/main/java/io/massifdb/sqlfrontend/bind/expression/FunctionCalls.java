@@ -51,6 +51,7 @@ final class FunctionCalls {
   }
 
   RexNode bind(Expr.Call call) {
+    expressions.scope().usesQualifier(call.name(), call.position());
     RexNode routine = new RoutineCalls(expressions, call).bind(values -> builtIn(call, values));
     if (routine != null) {
       return routine;
@@ -104,6 +105,9 @@ final class FunctionCalls {
           FunctionLibrary.undefined(String.join(".", call.name()), Value.types(arguments)));
     }
     requirePlain(call);
+    if (!call.has(Expr.Call.Flag.BUILT_IN)) {
+      extensions().home(Extension.of(resolved.function())).ifPresent(expressions.scope()::uses);
+    }
     if (WRITING.contains(name)) {
       binding.noteWritingFunction();
     } else if (QueryingFunctions.includes(resolved.function())) {
@@ -128,10 +132,13 @@ final class FunctionCalls {
         .toList();
   }
 
+  private CatalogExtensions extensions() {
+    return new CatalogExtensions(binding.context().catalog(), binding.context().databaseId());
+  }
+
   private boolean provides(Expr.Call call, Function function) {
     List<String> parts = call.name();
-    return new CatalogExtensions(binding.context().catalog(), binding.context().databaseId())
-        .provides(function, parts.size() > 1 ? parts.get(parts.size() - 2) : null);
+    return extensions().provides(function, parts.size() > 1 ? parts.get(parts.size() - 2) : null);
   }
 
   /// The library's functions are in the system's schemas, or in that of their extension.

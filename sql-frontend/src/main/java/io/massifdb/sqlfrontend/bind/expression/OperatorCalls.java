@@ -1,10 +1,13 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -24,6 +27,9 @@ final class OperatorCalls {
     List<RoutineDescriptor> defined =
         CatalogRoutines.visible(
             operator.name(), context.catalog(), context.databaseId(), context.searchPath());
+    if (operator.schema() == null) {
+      defined = Each.filter(defined, it -> !isHidden(it, context.order()));
+    }
     if (defined.isEmpty()
         || isBuiltInComparison(operator.symbol(), Value.types(operands), defined)) {
       return null;
@@ -32,6 +38,26 @@ final class OperatorCalls {
         new Expr.Call(
             operator.name(), List.of(), Set.of(), List.of(), null, null, operator.position());
     return new RoutineCalls(expressions, call).bindOperator(operator, defined, operands);
+  }
+
+  /// A comparison that the library has for a built-in type stands in `pg_catalog`, or in the schema
+  /// of the type's extension.
+  private static boolean isHidden(RoutineDescriptor operator, SearchOrder order) {
+    List<SqlType> types = operator.inputTypes();
+    SqlType left = types.getFirst();
+    SqlType right = types.getLast();
+    return Comparisons.isComparison(operator.name())
+        && types.size() == 2
+        && Each.all(
+            types,
+            it ->
+                it.user() == null
+                    && !it.isArray()
+                    && !it.kind().isPolymorphic()
+                    && it.kind() != TypeKind.VARCHAR)
+        && (left.kind() == right.kind() || Each.all(types, it -> it.kind().isInteger()))
+        && !order.hides(operator.schemaId(), Extension.of(left))
+        && FunctionLibrary.resolve(operator.name(), types) != null;
   }
 
   /// The library has one polymorphic entry where PostgreSQL has an operator for each type, so that

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineParameter;
@@ -50,17 +51,14 @@ final class Overloads {
   Overloads(Expr.Call call, List<String> names, List<SqlType> actual) {
     this.call = call;
     this.names = names;
-    this.actual = actual;
+    this.actual = Each.map(actual, it -> it.withCollation(null));
   }
 
   /// Null if no routine fits, or a built-in function fits better.
   ///
   /// @param routines in the order of the search path
-  /// @param before whether a routine's schema comes before that of the built-in functions
   @Nullable Match choose(
-      List<RoutineDescriptor> routines,
-      List<Function> builtIn,
-      Predicate<RoutineDescriptor> before) {
+      List<RoutineDescriptor> routines, List<Function> builtIn, SearchOrder order) {
     List<Match> matches = new ArrayList<>();
     for (RoutineDescriptor routine : routines) {
       Match match = match(routine);
@@ -76,8 +74,9 @@ final class Overloads {
     List<Function> functions = new ArrayList<>(builtIn);
     for (Function function : builtIn) {
       Predicate<Match> same = it -> CatalogRoutines.areSame(it.types(), function.arguments());
-      boolean yields = Extension.of(function) != null;
-      if (matches.stream().anyMatch(same.and(it -> yields || before.test(it.routine())))) {
+
+      if (matches.stream()
+          .anyMatch(same.and(it -> order.hides(it.routine().schemaId(), Extension.of(function))))) {
         functions.remove(function);
       } else {
         matches.removeIf(same);

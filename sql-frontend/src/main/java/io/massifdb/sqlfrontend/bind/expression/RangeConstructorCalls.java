@@ -1,7 +1,8 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SearchOrder;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.function.Function;
@@ -43,9 +44,7 @@ final class RangeConstructorCalls {
       }
     }
     FunctionCalls.requirePlain(call);
-    if (call.name().size() > 1) {
-      expressions.scope().access().uses(type.schemaId());
-    }
+
     binding.resolutions().noteConstructor(call);
     List<RexNode> operands = new ArrayList<>(expressions.coercion().implicit(arguments, wanted));
     operands.addFirst(binding.nullOf(type.type()));
@@ -55,11 +54,16 @@ final class RangeConstructorCalls {
   }
 
   private static @Nullable TypeDescriptor find(Expr.Call call, BindContext context) {
-    if (call.name().size() == 1 && !FunctionLibrary.functions(call.simpleName()).isEmpty()) {
+    if (call.has(Expr.Call.Flag.BUILT_IN)
+        || (call.name().size() == 1 && !FunctionLibrary.functions(call.simpleName()).isEmpty())) {
       return null;
     }
-    return CatalogNames.relation(
-                    call.name(), context.catalog(), context.databaseId(), context.searchPath())
+    SearchOrder order = context.order();
+    return (StoredText.isReference(call.simpleName())
+                    ? order.type(call.name())
+                    : SearchOrder.first(
+                        order.schemasWithoutTemporary(call.name()),
+                        schema -> order.type(List.of(schema, call.simpleName()))))
                 .orElse(null)
             instanceof TypeDescriptor type
         ? type
@@ -70,8 +74,7 @@ final class RangeConstructorCalls {
   private static @Nullable TypeDescriptor besideItsRange(Expr.Call call, BindContext context) {
     CatalogSnapshot catalog = context.catalog();
     List<String> name = call.name();
-    List<String> schemas =
-        name.size() == 1 ? context.searchPath() : List.of(name.get(name.size() - 2));
+    List<String> schemas = context.order().schemasWithoutTemporary(name);
     for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
       if (catalog.relation(context.databaseId(), schema.name(), name.getLast()).orElse(null)
               instanceof TypeDescriptor type

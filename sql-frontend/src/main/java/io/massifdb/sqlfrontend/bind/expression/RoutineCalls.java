@@ -2,8 +2,6 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogNames;
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
@@ -12,6 +10,8 @@ import io.massifdb.catalog.routine.RoutineOptions.Volatility;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.Function.Flag;
@@ -75,7 +75,7 @@ final class RoutineCalls {
             || (call.name().size() == 1 && !StoredText.isReference(call.simpleName()));
     Overloads overloads = new Overloads(call, names, Value.types(arguments));
     Overloads.Match match =
-        overloads.choose(routines, named || procedure ? List.of() : library, this::isBefore);
+        overloads.choose(routines, named || procedure ? List.of() : library, context.order());
     if (match == null) {
       if (procedure || !mayBeBuiltIn || (named && library.isEmpty())) {
         throw overloads.undefined();
@@ -100,7 +100,7 @@ final class RoutineCalls {
       Expr.Operator written, List<RoutineDescriptor> operators, List<Value> operands) {
     Overloads.Match match =
         new Overloads(call, Each.map(operands, _ -> ""), Value.types(operands))
-            .choose(operators, new FunctionCalls(expressions).candidates(call), this::isBefore);
+            .choose(operators, new FunctionCalls(expressions).candidates(call), context.order());
     return match == null ? null : chosen(written, match, operands);
   }
 
@@ -115,10 +115,11 @@ final class RoutineCalls {
     binding.routines().noteCall(written, routine);
     // Also in a view it is the reader who must be allowed to call it.
     binding.user().note(routine, "execute", 0);
-    if (call.name().size() > 1) {
-      expressions.scope().access().uses(match.routine().schemaId());
-    }
-    return bind(routine, inputs(match, arguments));
+
+    Collation stated = Derivation.of(Value.types(arguments), false);
+    Collation collation =
+        stated == null || stated.isByCodePoints() ? null : stated.withExplicit(false);
+    return bind(routine, inputs(match, arguments, collation), collation);
   }
 
   private List<Value> arguments(List<String> names) {
@@ -147,14 +148,9 @@ final class RoutineCalls {
     return values;
   }
 
-  private boolean isBefore(RoutineDescriptor routine) {
-    List<String> path = CatalogNames.withImplicit(context.searchPath());
-    String schema = context.catalog().schema(routine.schemaId()).orElseThrow().name();
-    return path.indexOf(schema) < path.indexOf(SystemSchemas.PG_CATALOG);
-  }
-
   /// A value of the right type for each input of the routine.
-  private List<Value> inputs(Overloads.Match match, List<Value> arguments) {
+  private List<Value> inputs(
+      Overloads.Match match, List<Value> arguments, @Nullable Collation collation) {
     List<Value> values = new ArrayList<>(arguments);
     List<SqlType> declared = new ArrayList<>(match.types());
     List<Integer> places = new ArrayList<>(match.places());
@@ -167,7 +163,10 @@ final class RoutineCalls {
         places.add(place);
       }
     }
-    List<SqlType> actual = Value.types(values);
+    List<SqlType> actual =
+        Each.map(
+            values,
+            it -> it.type().user() == null ? it.type().withCollation(null) : it.type().plain());
     requireKnown(declared, actual);
     List<Value> inputs = new ArrayList<>();
     for (int place = 0; place < match.parameters().size(); place++) {
@@ -176,7 +175,10 @@ final class RoutineCalls {
         if (places.get(i) == place) {
           given.add(
               converted(
-                  values.get(i), RoutineFunctions.instantiated(declared.get(i), declared, actual)));
+                  values.get(i),
+                  Derivation.inherited(
+                      collation,
+                      RoutineFunctions.instantiated(declared.get(i), declared, actual))));
         }
       }
       boolean array = match.spreads() && place == match.parameters().size() - 1;
@@ -211,10 +213,11 @@ final class RoutineCalls {
         type.user() != null ? coercion.assign(value, type) : coercion.implicit(value, type));
   }
 
-  private RexNode bind(RoutineDescriptor routine, List<Value> inputs) {
+  private RexNode bind(
+      RoutineDescriptor routine, List<Value> inputs, @Nullable Collation collation) {
     List<SqlType> types = Value.types(inputs);
     List<RexNode> operands = Each.map(inputs, Value::rex);
-    SqlType result = result(routine, types);
+    SqlType result = Derivation.inherited(collation, result(routine, types));
     if (routine.kind() == RoutineDescriptor.Kind.AGGREGATE) {
       return new AggregateCalls(expressions, call)
           .ofRoutine(new ResolvedFunction(function(routine, result), types, result), operands);
@@ -272,7 +275,7 @@ final class RoutineCalls {
                       ? "returning a named composite type"
                       : "with OUT parameters"));
     }
-    return binding.resolve(SqlType.row(definition), call.position());
+    return expressions.scope().resolve(SqlType.row(definition), call.position());
   }
 
   private static Function function(RoutineDescriptor routine, SqlType result) {

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
@@ -12,6 +13,7 @@ import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.system.SystemTables;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -38,42 +40,36 @@ public final class RelationLookup {
                           + " does not exist"));
       return new Found(catalog.schema(relation.schemaId()).orElseThrow().name(), relation, null);
     }
-    List<String> parts =
-        Errors.placed(
-            position, () -> CatalogNames.withoutDatabase(name, catalog, context.databaseId()));
-    List<String> schemas =
-        parts.size() == 1 ? CatalogNames.withImplicit(context.searchPath()) : parts.subList(0, 1);
-    Found yielding = null;
-    for (String given : schemas) {
-      String schema = CatalogNames.schema(given, context.searchPath());
-      if (SystemSchemas.isSystem(schema)) {
-        Optional<SystemTable> system = context.systemTables().find(schema, parts.getLast());
-        if (system.isPresent()) {
-          yielding = new Found(schema, null, system.get());
-          if (!system.get().yields()) {
-            return yielding;
-          }
-        }
-        continue;
-      }
-      Relation relation =
-          catalog.relation(context.databaseId(), schema, parts.getLast()).orElse(null);
-      if (relation instanceof TypeDescriptor type) {
-        if (type.type().row() != null) {
-          throw Errors.at(
-              position, SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is a composite type");
-        }
-      } else if (relation != null) {
-        scope.access().uses(relation.schemaId());
-        return new Found(schema, relation, null);
-      }
+    scope.usesQualifier(name, position);
+    Found found =
+        find(name, context.order(), context.systemTables())
+            .orElseThrow(() ->
+                Errors.at(
+                    position,
+                    SqlState.UNDEFINED_TABLE,
+                    "relation \""
+                        + String.join(
+                            ".", CatalogNames.withoutDatabase(name, catalog, context.databaseId()))
+                        + "\" does not exist"));
+    if (found.relation() instanceof TypeDescriptor type) {
+      throw Errors.at(
+          position, SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is a composite type");
     }
-    if (yielding != null) {
-      return yielding;
-    }
-    throw Errors.at(
-        position,
-        SqlState.UNDEFINED_TABLE,
-        "relation \"" + String.join(".", parts) + "\" does not exist");
+    return found;
+  }
+
+  /// The system table or the user's relation that comes first; a composite type counts as one.
+  public static Optional<Found> find(List<String> name, SearchOrder order, SystemTables system) {
+    String last = name.getLast();
+    return SearchOrder.first(
+        system.schemas(name, order),
+        schema ->
+            SystemSchemas.isSystem(schema)
+                ? system.find(schema, last).map(it -> new Found(schema, null, it))
+                : order
+                    .catalog()
+                    .relation(order.databaseId(), schema, last)
+                    .filter(SearchOrder::isRelation)
+                    .map(it -> new Found(schema, it, null)));
   }
 }

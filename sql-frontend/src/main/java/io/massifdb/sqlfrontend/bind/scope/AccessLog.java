@@ -59,9 +59,13 @@ public final class AccessLog {
     note(relation, "select", columnId);
   }
 
-  /// What a view names was settled when it was made.
-  public void uses(long schemaId) {
-    if (log != null && owner == null) {
+  /// Whether it notes for whoever runs the statement.
+  boolean isOfUser() {
+    return log != null && owner == null;
+  }
+
+  void uses(long schemaId) {
+    if (log != null) {
       log.add(new Access.OnSchema(schemaId));
     }
   }

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
@@ -165,15 +164,6 @@ public final class Binding {
 
   public RexNode integer(long value, SqlType type) {
     return rex().makeExactLiteral(BigDecimal.valueOf(value), types().type(type, false));
-  }
-
-  /// The type that a name of the parser's means.
-  public SqlType resolve(SqlType type, int position) {
-    return Errors.placed(
-        position,
-        () ->
-            CatalogTypes.resolve(
-                type, context.catalog(), context.databaseId(), context.searchPath()));
   }
 
   /// Binds a query inside another; every later stage recurses as deep.

@@ -1,5 +1,9 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.SqlBodies;
 import io.massifdb.sqlfrontend.bind.Variables;
 import java.util.ArrayList;
@@ -50,6 +54,34 @@ public record Scope(
       outermost = outermost.parent;
     }
     return outermost.level;
+  }
+
+  /// The text has this name, which takes USAGE on the schema that qualifies it.
+  public void usesQualifier(List<String> name, int position) {
+    if (name.size() > 1) {
+      Errors.placed(position, () -> binding.context().order().qualifier(name))
+          .ifPresent(this::uses);
+    }
+  }
+
+  /// Checks the author's USAGE now, and notes it for whoever runs the plan later. Stored
+  /// definitions refer to objects by id and never get here, except those that early releases kept
+  /// as written.
+  public void uses(SchemaDescriptor schema) {
+    Rights author = binding.context().author();
+    boolean written = binding.resolutions().areKept() ? access.owner() == null : access.isOfUser();
+    if (written) {
+      access.uses(schema.id());
+      if (author != null) {
+        binding.context().order().requireUsage(schema, author);
+      }
+    }
+  }
+
+  /// The type that a name of the parser's means.
+  public SqlType resolve(SqlType type, int position) {
+    return Errors.placed(
+        position, () -> CatalogTypes.resolve(type, binding.context().order(), this::uses));
   }
 
   /// Of a query inside this scope.
