@@ -43,6 +43,9 @@ public enum FormatFeature {
   COMPUTED_INDEX_KEYS(7),
   /// Definitions store all their dependencies.
   RECORDED_DEPENDENCIES(7),
+
+  /// A backup schedule stores the tables that it names without their partitions.
+  SCHEDULES_FOLLOW_PARTITIONS(7),
   /// Any field of a descriptor with a number from 1000 on.
   DESCRIPTOR_FIELDS_FROM_1000(7);
 

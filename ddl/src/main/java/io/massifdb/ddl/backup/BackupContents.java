@@ -92,7 +92,7 @@ public final class BackupContents {
   }
 
   /** The primary index first. */
-  private static List<byte[]> prefixes(Descriptor descriptor) {
+  static List<byte[]> prefixes(Descriptor descriptor) {
     List<byte[]> prefixes = new ArrayList<>();
     if (descriptor instanceof DatabaseDescriptor) {
       prefixes.add(KeyCodec.tablePrefix(descriptor.id())); // of its large objects

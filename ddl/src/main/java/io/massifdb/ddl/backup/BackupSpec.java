@@ -27,6 +27,11 @@ public record BackupSpec(
     String series,
     Duration historyKept) {
 
+  public BackupSpec withScope(BackupScope other) {
+    return new BackupSpec(
+        uri, seal, chain, name, parent, start, end, revisions, other, series, historyKept);
+  }
+
   public String folder() {
     return BackupNames.folder(chain, name);
   }

@@ -5,8 +5,11 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.backup.BackupScope;
+import io.massifdb.ddl.backup.Coverage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -48,6 +51,22 @@ public record RestoreTargets(
     };
   }
 
+  /// Warns of the tables that a star matches at the moment, and whose rows the backup lacks.
+  public List<String> remarks(BackupTargets targets) {
+    List<Relation> lacking =
+        targets.names().stream()
+            .filter(SqlIdentifier::isStar)
+            .flatMap(name -> schemas(name.names.subList(0, name.names.size() - 1), true).stream())
+            .flatMap(schema -> source.relationsIn(schema.id()).stream())
+            .filter(it -> it instanceof TableDescriptor && !held.holds(it))
+            .toList();
+    return lacking.isEmpty()
+        ? List.of()
+        : List.of(
+            "relations that are not in the backup are left out: "
+                + Coverage.names(lacking, source));
+  }
+
   private long databaseId(SqlIdentifier name) {
     DatabaseDescriptor found = source.database(name.getSimple()).orElse(null);
     if (found == null || !held.holds(found)) {
@@ -69,7 +88,8 @@ public record RestoreTargets(
       } else if (found.isEmpty()) {
         source
             .relation(schema.databaseId(), schema.name(), name.names.getLast())
-            .filter(held::holds)
+            // Every backup has the positions of all sequences of its databases.
+            .filter(it -> held.holds(it) || it instanceof SequenceDescriptor)
             .ifPresent(it -> add(it, found));
       }
     }

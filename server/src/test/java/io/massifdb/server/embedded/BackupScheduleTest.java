@@ -5,8 +5,10 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.massifdb.cluster.holds.Holds;
 import io.massifdb.ddl.backup.BackupCollection;
 import io.massifdb.ddl.backup.BackupNames;
+import io.massifdb.ddl.backup.BackupScope;
 import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.schedule.Schedule;
 import io.massifdb.ddl.schedule.ScheduleState;
@@ -201,6 +203,63 @@ class BackupScheduleTest {
     assertThat(runOnce("e").last().status()).isEqualTo("succeeded");
     await(() -> STORAGE.open("scheduled://e").list("").stream().noneMatch(leftovers::contains));
     assertThat(collection("e").chains()).containsExactly(state("e").chain());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"named, false", "listed, true"})
+  void aScheduleFollowsThePartitionsOfItsTable(String name, boolean storesPartitions)
+      throws SQLException {
+    run(
+        sql,
+        "CREATE TABLE p (id int PRIMARY KEY) PARTITION BY LIST (id)",
+        "CREATE TABLE p1 PARTITION OF p FOR VALUES IN (1); INSERT INTO p VALUES (1)",
+        "CREATE SCHEDULE %s FOR BACKUP TABLE p INTO 'scheduled://%s'".formatted(name, name)
+            + RARELY);
+    if (storesPartitions) {
+      // This is how format 6 stores a schedule.
+      Schedule made = schedule(name);
+      BackupScope scope =
+          made.task().scope().withPartitions(services.catalog().latest().relations());
+      store.drop(made.id());
+      assertThat(
+              store.create(
+                  new Schedule(
+                      made.id(),
+                      name,
+                      made.owner(),
+                      made.createdMillis(),
+                      made.command(),
+                      new Schedule.Task(scope, made.task().uri(), null, true),
+                      made.timing(),
+                      made.state())))
+          .isTrue();
+    }
+    String chain = runOnce(name).chain();
+    assertThat(
+            services
+                .history()
+                .holds()
+                .find("schedule " + schedule(name).id())
+                .orElseThrow()
+                .spans())
+        .containsExactly(Holds.EVERYTHING);
+    run(sql, "CREATE TABLE p2 PARTITION OF p DEFAULT; INSERT INTO p VALUES (2)");
+    String both = rows(sql, "SELECT massif_cluster_time()").getFirst();
+    run(sql, "DROP TABLE p1");
+    if (!storesPartitions) {
+      run(sql, "ALTER TABLE p RENAME TO q");
+    }
+    assertThat(runOnce(name).last().error()).isEmpty();
+    assertThat(collection(name).backups(chain)).hasSize(2);
+    run(sql, "DROP TABLE IF EXISTS p, q");
+    assertThat(runOnce(name).last().error()).contains("was dropped");
+
+    run(
+        sql,
+        "RESTORE TABLE p FROM LATEST IN 'scheduled://%s' AS OF SYSTEM TIME '%s'"
+            .formatted(name, both));
+    assertThat(rows(sql, "SELECT id FROM p ORDER BY id")).containsExactly("1", "2");
+    run(sql, "DROP TABLE p");
   }
 
   @Test

@@ -47,7 +47,7 @@ final class BackupCommand {
   void run(Statement.Backup backup, JobArguments arguments, JobRows rows) {
     arguments.requireKnown(backup.options(), PASSPHRASE, DETACHED, REVISIONS);
     boolean detached = arguments.flag(backup.options(), DETACHED, false);
-    PlannedBackup planned = services.backups().plan(request(backup, arguments));
+    PlannedBackup planned = services.backups().plan(request(backup, arguments), services);
     Job job = services.jobs().start(planned.definition());
     if (!detached) {
       job = await.apply(job);

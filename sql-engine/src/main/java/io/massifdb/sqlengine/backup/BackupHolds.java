@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.backup;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.holds.HoldBound;
 import io.massifdb.cluster.holds.HoldLostException;
@@ -7,12 +8,15 @@ import io.massifdb.cluster.holds.Holds;
 import io.massifdb.ddl.backup.BackupScope;
 import io.massifdb.ddl.backup.BackupSpec;
 import io.massifdb.ddl.job.JobErrors;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,16 +40,17 @@ public final class BackupHolds {
 
   private final Holds holds;
   private final TransactionCoordinator transactions;
+  private final CatalogStore catalog;
 
-  BackupHolds(Holds holds, TransactionCoordinator transactions) {
-    this.holds = holds;
-    this.transactions = transactions;
+  public BackupHolds(SqlServices services) {
+    this.holds = services.history().holds();
+    this.transactions = services.transactions();
+    this.catalog = services.catalog();
   }
 
   void take(BackupSpec spec) {
     Timestamp from = spec.parent() == null ? spec.end() : spec.start();
-    holds.create(
-        new Hold(jobHold(spec), jobHold(spec), spans(spec.scope()), from, until(JOB_HOLD)));
+    create(jobHold(spec), jobHold(spec), spec.scope(), from, until(JOB_HOLD));
   }
 
   /** Nothing releases the hold of a job that fails after its point of no return. */
@@ -66,9 +71,7 @@ public final class BackupHolds {
     if (spec.historyKept().isPositive()) {
       String name = afterHold(spec.name());
       try {
-        holds.create(
-            new Hold(
-                name, spec.series(), spans(spec.scope()), spec.end(), until(spec.historyKept())));
+        create(name, spec.series(), spec.scope(), spec.end(), until(spec.historyKept()));
       } catch (RuntimeException e) {
         // The backup is good even if the job's own hold was lost, and the history with it.
         if (!isTooOld(e)) {
@@ -127,12 +130,28 @@ public final class BackupHolds {
     return HoldBound.until(Timestamp.ofMillis(transactions.now().millis() + length.toMillis()));
   }
 
-  /** A database may get tables anywhere in the key space. */
-  public static List<KeySpan> spans(BackupScope scope) {
-    return scope.kind() != BackupScope.Kind.TABLES
+  /// Holds the history of the scope's objects, and of the tables that may join them.
+  public void create(String name, String owner, BackupScope scope, Timestamp at, HoldBound bound) {
+    try {
+      holds.create(new Hold(name, owner, spans(scope), at, bound));
+    } catch (RuntimeException e) {
+      CatalogSnapshot now = catalog.latest();
+      if (!isTooOld(e) || !scope.hasPartitionedTable(now)) {
+        throw e;
+      }
+      // The lost history may be that of an unrelated table, which must not stop this backup.
+      holds.create(new Hold(name, owner, tableSpans(scope), at, bound));
+    }
+  }
+
+  /// A database may get tables, and a partitioned table partitions, anywhere in the key space.
+  public List<KeySpan> spans(BackupScope scope) {
+    return scope.kind() != BackupScope.Kind.TABLES || scope.hasPartitionedTable(catalog.latest())
         ? List.of(Holds.EVERYTHING)
-        : scope.ids().stream()
-            .map(id -> KeySpan.prefix(new Key(KeyCodec.tablePrefix(id))))
-            .toList();
+        : tableSpans(scope);
+  }
+
+  private static List<KeySpan> tableSpans(BackupScope scope) {
+    return Each.map(scope.ids(), id -> KeySpan.prefix(new Key(KeyCodec.tablePrefix(id))));
   }
 }

@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.backup;
 
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.cluster.archive.DataFile;
 import io.massifdb.cluster.archive.DataFiles;
@@ -18,7 +17,6 @@ import io.massifdb.ddl.backup.Manifest;
 import io.massifdb.ddl.backup.ObjectSize;
 import io.massifdb.ddl.job.JobRun;
 import io.massifdb.ddl.job.JobRunner;
-import io.massifdb.ddl.job.Pauses;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -26,18 +24,13 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
-import io.massifdb.kvapi.changes.Change;
-import io.massifdb.kvapi.changes.ChangeQuery;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.txnlayer.changes.ChangeReader;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +40,6 @@ import org.slf4j.LoggerFactory;
  */
 final class BackupJob implements JobRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BackupJob.class);
-  private static final Duration PAGE_BUDGET = Duration.ofSeconds(30);
 
   private final SqlServices services;
   private final Backups backups;
@@ -58,7 +50,7 @@ final class BackupJob implements JobRunner {
     this.services = services;
     this.backups = backups;
     this.calls = calls;
-    this.holds = new BackupHolds(services.history().holds(), services.transactions());
+    this.holds = new BackupHolds(services);
   }
 
   @Override
@@ -84,13 +76,10 @@ final class BackupJob implements JobRunner {
   }
 
   private Manifest export(JobRun run, BackupSpec spec, Destination destination) {
-    // The end is the last timestamp of a millisecond, which may not be over yet.
-    while (!services.transactions().now().isAfter(spec.end())) {
-      run.check();
-      Pauses.sleep(services.clock(), Duration.ofMillis(1));
-    }
+    CatalogHistoryReader.awaitEnd(services, spec, run::check);
     holds.take(spec);
-    CatalogHistory catalog = BackupContents.catalog(catalogHistory(spec), spec.scope());
+    CatalogHistory catalog =
+        BackupContents.catalog(CatalogHistoryReader.read(services, spec), spec.scope());
     List<ExportPart> parts = BackupContents.parts(spec, catalog, parentSpans(spec, destination));
     List<Exported> done = new ExportRound(services, calls, run, spec).export(parts, destination);
     List<DataFile> files = done.stream().flatMap(it -> it.files().stream()).toList();
@@ -121,24 +110,6 @@ final class BackupJob implements JobRunner {
         : new BackupCollection(destination)
             .manifest(spec.chain(), spec.parent(), spec.seal())
             .spans();
-  }
-
-  private CatalogHistory catalogHistory(BackupSpec spec) {
-    List<CatalogHistory.Revision> revisions = new ArrayList<>();
-    Consumer<Change> add =
-        change ->
-            revisions.add(
-                new CatalogHistory.Revision(
-                    CatalogKeys.idOf(change.key()),
-                    change.at(),
-                    change.value() == null ? null : DescriptorCodec.decode(change.value())));
-    ChangeReader changes = services.history().changes();
-    changes.forEach(ChangeQuery.live(CatalogKeys.OBJECTS, spec.base()), PAGE_BUDGET, add);
-    if (spec.coversInterval()) {
-      changes.forEach(
-          ChangeQuery.all(CatalogKeys.OBJECTS, spec.start(), spec.end()), PAGE_BUDGET, add);
-    }
-    return new CatalogHistory(revisions);
   }
 
   /** They are read after the end, so a counter is beyond every value that a row has of it. */

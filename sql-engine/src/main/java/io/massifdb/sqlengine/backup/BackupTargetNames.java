@@ -4,9 +4,7 @@ import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.backup.BackupScope;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -14,7 +12,6 @@ import io.massifdb.sqlfrontend.tree.BackupTargets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** Finds the databases or tables that BACKUP names. Tables may be of any database. */
@@ -43,10 +40,6 @@ public final class BackupTargetNames {
               BackupScope.Kind.TABLES,
               targets.names().stream()
                   .flatMap(name -> names.relations(name).stream())
-                  .flatMap(it ->
-                      it instanceof TableDescriptor table
-                          ? PartitionTree.subtree(catalog, table).stream()
-                          : Stream.of(it))
                   .map(Relation::id)
                   .distinct()
                   .toList());

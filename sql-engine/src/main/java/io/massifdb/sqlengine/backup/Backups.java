@@ -16,8 +16,10 @@ import io.massifdb.ddl.job.JobKind;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.port.LeaseView;
@@ -30,9 +32,13 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +90,7 @@ public final class Backups {
   }
 
   /** It reads the collection, and writes nothing. */
-  public PlannedBackup plan(BackupRequest request) {
+  public PlannedBackup plan(BackupRequest request, SqlServices services) {
     Destination destination = open(request.uri());
     BackupCollection collection = new BackupCollection(destination);
     String passphrase = request.passphrase();
@@ -102,10 +108,15 @@ public final class Backups {
     // Drawn after the parent was found, so that it lies behind the parent's end.
     Timestamp end =
         request.end() != null ? request.end() : Timestamp.endOfMillis(transactions.now().millis());
-    BackupScope scope = chain == null ? request.scope() : continued(chain.last(), request, end);
+    BackupScope scope = chain == null ? request.scope() : continued(chain, request, end);
     long id = catalog.newId();
     String name = BackupNames.of(end, id);
-    BackupScope first = chain == null ? scope : chain.manifests().getFirst().scope();
+    BackupScope first =
+        chain == null
+            ? roots(scope, catalogAt(request.end()).relations())
+            : roots(
+                chain.manifests().getFirst().scope(),
+                chain.manifests().getFirst().catalog().descriptors());
     BackupSpec spec =
         new BackupSpec(
             request.uri(),
@@ -126,8 +137,34 @@ public final class Backups {
             JobKind.BACKUP,
             request.description(),
             request.owner(),
-            BackupJobCodec.encode(spec));
+            BackupJobCodec.encode(withPartitions(spec, services)));
     return new PlannedBackup(job, spec.chain(), name, end);
+  }
+
+  /// Adds the tables that were partitions at any moment of the backup. The job stores the result,
+  /// so a node that takes it over exports the same keys, whichever release it runs.
+  private static BackupSpec withPartitions(BackupSpec spec, SqlServices services) {
+    CatalogSnapshot now = services.catalog().latest();
+    BackupScope scope = spec.scope();
+    if (scope.kind() != BackupScope.Kind.TABLES
+        || (!scope.hasPartitionedTable(now)
+            && Each.all(scope.ids(), id -> find(now, id) != null))) {
+      return spec;
+    }
+    try {
+      CatalogHistoryReader.awaitEnd(services, spec, Work::checkpoint);
+      return spec.withScope(
+          scope.withPartitions(CatalogHistoryReader.read(services, spec).descriptors()));
+    } catch (RuntimeException e) {
+      throw BackupHolds.explained(e, spec);
+    }
+  }
+
+  /// Leaves out the tables that came with their parents, according to any of these versions.
+  private static BackupScope roots(BackupScope scope, Collection<? extends Descriptor> versions) {
+    Set<Long> ids = new TreeSet<>(scope.ids());
+    versions.stream().filter(scope::holdsParentOf).forEach(it -> ids.remove(it.id()));
+    return new BackupScope(scope.kind(), List.copyOf(ids));
   }
 
   /** A digest, because the holds that bear it are shown to more roles than destinations are. */
@@ -136,8 +173,10 @@ public final class Backups {
     return "backups " + UUID.nameUUIDFromBytes(identity);
   }
 
-  /** The request's objects, and those of the parent that were dropped since. */
-  private BackupScope continued(Manifest parent, BackupRequest request, Timestamp end) {
+  /// The request's objects, and those of the parent that were dropped or detached since. A detached
+  /// partition stays in the chain, which would otherwise have a gap if it were attached again.
+  private BackupScope continued(BackupChain chain, BackupRequest request, Timestamp end) {
+    Manifest parent = chain.last();
     BackupScope scope = request.scope();
     if (!parent.clusterId().equals(clusterId)) {
       throw cannotContinue(parent, "it was made by another cluster");
@@ -155,9 +194,16 @@ public final class Backups {
     CatalogSnapshot before = parent.catalog().at(parent.end());
     CatalogSnapshot now = catalogAt(request.end());
     List<Long> ids = new ArrayList<>(scope.ids());
+    BackupScope asked = scope.withPartitions(now.relations());
+    Set<Long> partitions = new HashSet<>();
+    for (Manifest manifest : chain.manifests()) {
+      manifest.catalog().descriptors().stream()
+          .filter(manifest.scope()::holdsParentOf)
+          .forEach(it -> partitions.add(it.id()));
+    }
     for (long id : parent.scope().ids()) {
       Descriptor present = find(now, id);
-      if (present != null && !scope.holds(present)) {
+      if (present != null && !asked.holds(present) && !partitions.contains(id)) {
         throw cannotContinue(
             parent, "it holds \"" + present.name() + "\", which this backup would leave out");
       }

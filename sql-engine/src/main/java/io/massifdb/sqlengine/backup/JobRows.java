@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.backup;
 
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextFormat;
@@ -42,6 +43,10 @@ public final class JobRows {
   /** The value of a {@code timestamptz} column. */
   public static long time(Timestamp moment) {
     return moment.millis() * 1000;
+  }
+
+  void warn(String message) {
+    writer.notice("WARNING", SqlState.WARNING.code(), message);
   }
 
   /** Integers and times are {@link Long}s. */

@@ -13,6 +13,7 @@ import io.massifdb.ddl.backup.BackupChain;
 import io.massifdb.ddl.backup.BackupCollection;
 import io.massifdb.ddl.backup.BackupNames;
 import io.massifdb.ddl.backup.BackupScope;
+import io.massifdb.ddl.backup.Coverage;
 import io.massifdb.ddl.backup.Manifest;
 import io.massifdb.ddl.backup.ObjectSize;
 import io.massifdb.expression.type.SqlType;
@@ -90,6 +91,7 @@ final class ShowBackupCommand {
         manifest.files().forEach(file -> DataFiles.verify(destination, file, seal));
       }
     }
+    chain.manifests().forEach(it -> Coverage.missingPartitions(it).ifPresent(rows::warn));
     chain.manifests().forEach(this::objects);
   }
 

@@ -8,12 +8,14 @@ import io.massifdb.ddl.backup.BackupChain;
 import io.massifdb.ddl.backup.BackupCollection;
 import io.massifdb.ddl.backup.BackupNames;
 import io.massifdb.ddl.backup.BackupScope;
+import io.massifdb.ddl.backup.Coverage;
 import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.job.JobDefinition;
 import io.massifdb.ddl.job.JobKind;
 import io.massifdb.ddl.job.JobProgress;
 import io.massifdb.ddl.restore.IdAssignment;
 import io.massifdb.ddl.restore.IdMap;
+import io.massifdb.ddl.restore.LostForeignKeys;
 import io.massifdb.ddl.restore.RestoreCodec;
 import io.massifdb.ddl.restore.RestoreDetails;
 import io.massifdb.ddl.restore.RestoreRequest;
@@ -119,14 +121,19 @@ public final class RestoreCommand {
     CatalogSnapshot source = chain.catalogAt(moment);
     CatalogSnapshot target = services.catalog().latest();
     String current = target.database(session.databaseId()).map(Descriptor::name).orElse("");
-    BackupScope targets =
-        new RestoreTargets(source, chain.last().scope(), current, session.searchPath().named())
-            .resolve(statement.targets());
+    RestoreTargets names =
+        new RestoreTargets(source, chain.last().scope(), current, session.searchPath().named());
+    BackupScope targets = names.resolve(statement.targets());
     RestoreRequest request =
         new RestoreRequest(targets, database, skipped, session.user().current());
     Selection selection = Selection.of(source, request);
+    new Coverage(chain).require(selection.owners(), source);
     IdMap ids = IdAssignment.of(selection, target, IdCounter.highest(chain.last().systemEntries()));
-    List<String> remarks = new Publishing(services, selection, ids).check().remarks();
+    List<String> remarks =
+        new ArrayList<>(new Publishing(services, selection, ids).check().remarks());
+    remarks.addAll(names.remarks(statement.targets()));
+    remarks.addAll(LostForeignKeys.remarks(selection));
+    remarks.addAll(RestoredSequences.remarks(selection, chain.last()));
     if (request.isOfCluster()) {
       RestoreRunner.settings(chain).forEach(services.storedSettings()::check);
     }

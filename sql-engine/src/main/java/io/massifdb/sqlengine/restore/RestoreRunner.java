@@ -7,6 +7,7 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.ddl.backup.BackupChain;
 import io.massifdb.ddl.backup.BackupCollection;
+import io.massifdb.ddl.backup.Coverage;
 import io.massifdb.ddl.job.JobRun;
 import io.massifdb.ddl.job.JobRunner;
 import io.massifdb.ddl.restore.IdMap;
@@ -97,6 +98,8 @@ public final class RestoreRunner implements JobRunner {
     BackupChain chain = chain(details);
     Selection selection =
         Selection.of(chain.catalogAt(details.source().moment()), details.request());
+    // A node of an older release may have started the job without this check.
+    new Coverage(chain).require(selection.owners(), selection.source());
     IdMap ids = details.ids();
     RestoreTasks tasks = RestoreTasks.of(run.id(), details, selection, files(chain));
     RestoreProgress progress = new RestoreProgress(run, tasks);

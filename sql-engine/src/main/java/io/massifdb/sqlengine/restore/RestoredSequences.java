@@ -3,33 +3,39 @@ package io.massifdb.sqlengine.restore;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.backup.Coverage;
 import io.massifdb.ddl.backup.Manifest;
 import io.massifdb.ddl.restore.IdMap;
 import io.massifdb.ddl.restore.Selection;
+import io.massifdb.ddl.restore.SequenceColumn;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.Numeric;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.sequence.SavedPositions;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sets the restored sequences to where the backup that covers the moment found them. If one was set
- * by hand around the moment, that may lie behind the values in use at the moment. It then goes
- * beyond its position in the backup before, and beyond the columns that draw from it.
- */
+/// Sets the restored sequences to where the backup that covers the moment found them, and then
+/// beyond the restored rows. A backup reads positions some time after its end, so a sequence that
+/// was ever set by hand may have been set back after the moment.
 final class RestoredSequences {
   private final SqlServices services;
   private final CatalogSnapshot restored;
@@ -44,18 +50,49 @@ final class RestoredSequences {
     this.cancelled = cancelled;
   }
 
+  /// Warns of the sequences that may have been set back, and whose values no numeric column shows.
+  static List<String> remarks(Selection selection, Manifest last) {
+    SavedPositions saved = new SavedPositions(last.systemEntries());
+    Map<Long, List<SequenceColumn>> users =
+        SequenceColumn.bySequence(selection.storedTables(), selection.chosen());
+    List<Relation> doubtful = new ArrayList<>();
+    for (Relation relation : selection.chosen().relations()) {
+      if (relation instanceof SequenceDescriptor sequence && saved.wasEverSet(sequence)) {
+        List<SequenceColumn> columns = users.getOrDefault(sequence.id(), List.of());
+        if (columns.isEmpty() || !Each.all(columns, SequenceColumn::holdsNumbers)) {
+          doubtful.add(sequence);
+        }
+      }
+    }
+    return doubtful.isEmpty()
+        ? List.of()
+        : List.of(
+            "check these sequences if setval or RESTART set them back after the restored moment: "
+                + Coverage.names(doubtful, selection.source()));
+  }
+
   void set(Selection selection, IdMap ids, List<Manifest> layers, Timestamp moment) {
     SavedPositions saved = new SavedPositions(layers.getLast().systemEntries());
     boolean between = layers.size() > 1 && moment.isBefore(layers.getLast().end());
     SavedPositions before =
         between ? new SavedPositions(layers.get(layers.size() - 2).systemEntries()) : saved;
+    Map<Long, List<SequenceColumn>> users =
+        SequenceColumn.bySequence(
+            Each.map(selection.storedTables(), it -> restored.table(ids.id(it.id())).orElseThrow()),
+            restored);
     for (Relation relation : selection.chosen().relations()) {
       if (relation instanceof SequenceDescriptor old
           && restored.relation(ids.id(old.id())).orElse(null) instanceof SequenceDescriptor copy) {
         cancelled.run();
         SequencePosition position = saved.of(old);
         if (saved.wasSetSince(before, old)) {
-          position = beyondColumns(copy, further(copy, position, before.of(old)));
+          position = further(copy, position, before.of(old));
+        }
+        for (SequenceColumn user : users.getOrDefault(copy.id(), List.of())) {
+          // A sequence that has cycled is meant to lie behind its rows.
+          if (user.holdsNumbers() && (saved.wasEverSet(old) || (user.owned() && !copy.cycle()))) {
+            position = beyond(user, copy, position);
+          }
         }
         if (!position.equals(new SequencePosition(copy.start(), false))) {
           services.sequences().set(copy, position);
@@ -72,54 +109,63 @@ final class RestoredSequences {
     return (one.value() > other.value()) == (sequence.increment() > 0) ? one : other;
   }
 
-  private SequencePosition beyondColumns(SequenceDescriptor sequence, SequencePosition position) {
-    SequencePosition[] furthest = {position};
-    for (Relation relation : restored.relations()) {
-      if (!(relation instanceof TableDescriptor table) || table.isView()) {
-        continue;
-      }
-      for (ColumnDescriptor column : table.publicColumns()) {
-        if (column.type().kind().isInteger() && drawsFrom(table, column, sequence)) {
-          forEachValue(
-              table,
-              column,
-              value -> {
-                if (value >= sequence.minimum() && value <= sequence.maximum()) {
-                  furthest[0] = further(sequence, furthest[0], new SequencePosition(value, true));
-                }
-              });
+  /// If the column leads the primary key, the scan ends at the first value that counts.
+  private SequencePosition beyond(
+      SequenceColumn user, SequenceDescriptor sequence, SequencePosition saved) {
+    TableDescriptor table = user.table();
+    IndexLayout primary = TableLayout.of(table, "").primary();
+    IndexColumn leading = table.primary().columns().getFirst();
+    boolean ordered = leading.columnId() == user.column().id();
+    ScanSpec all = ScanSpec.all(primary.span());
+    boolean backwards = ordered && leading.descending() != (sequence.increment() > 0);
+    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+    int ordinal = table.ordinal(user.column().id());
+    SequencePosition position = saved;
+    Transaction reader = services.transactions().begin(IsolationLevel.REPEATABLE_READ, true);
+    try (ScanCursor cursor = reader.scan(backwards ? all.reversed() : all)) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        cancelled.run();
+        for (KeyValue pair : ((ScanChunk.Pairs) chunk).pairs()) {
+          Work.checkpoint();
+          primary.decode(pair.key().bytes(), requireNonNull(pair.value()), row);
+          SequencePosition used = usedPosition(row[ordinal], sequence, saved);
+          if (used != null) {
+            position = further(sequence, position, used);
+            if (ordered) {
+              return position;
+            }
+          }
         }
       }
-    }
-    return furthest[0];
-  }
-
-  private static boolean drawsFrom(
-      TableDescriptor table, ColumnDescriptor column, SequenceDescriptor sequence) {
-    return column.ownedSequenceId() == sequence.id()
-        || (column.defaultSql() != null
-            && Definition.of(table, column.id()).dependsOn(sequence.id(), 0));
-  }
-
-  private void forEachValue(TableDescriptor table, ColumnDescriptor column, LongConsumer action) {
-    IndexLayout primary = TableLayout.of(table, "").primary();
-    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
-    int ordinal = table.ordinal(column.id());
-    Transaction reader = services.transactions().begin(IsolationLevel.REPEATABLE_READ, true);
-    try {
-      Publishing.forEach(
-          reader,
-          ScanSpec.all(primary.span()),
-          pair -> {
-            Work.checkpoint();
-            cancelled.run();
-            primary.decode(pair.key().bytes(), requireNonNull(pair.value()), row);
-            if (row[ordinal] instanceof Long value) {
-              action.accept(value);
-            }
-          });
+      return position;
     } finally {
       reader.rollback();
     }
+  }
+
+  /// The position after which the sequence gives only values beyond this one. It lies whole steps
+  /// from the saved position, because sequences that share a column differ by their remainders.
+  /// Returns null if no value would be left, as behind a row that has the greatest id as a marker.
+  private static @Nullable SequencePosition usedPosition(
+      @Nullable Object datum, SequenceDescriptor sequence, SequencePosition saved) {
+    BigInteger value =
+        switch (datum) {
+          case Long number -> BigInteger.valueOf(number);
+          case Numeric number when number.isFinite() -> number.value().toBigInteger();
+          case null, default -> null;
+        };
+    if (value == null || value.bitLength() >= Long.SIZE) {
+      return null;
+    }
+    BigInteger excess =
+        value
+            .subtract(BigInteger.valueOf(saved.value()))
+            .remainder(BigInteger.valueOf(sequence.increment()));
+    SequencePosition exact = new SequencePosition(value.longValue(), true);
+    if (further(sequence, saved, exact).equals(saved)) {
+      return saved;
+    }
+    SequencePosition used = new SequencePosition(value.subtract(excess).longValue(), true);
+    return used.room(sequence) > 0 ? used : null;
   }
 }

@@ -90,7 +90,10 @@ public final class ScheduleCommands {
             now,
             request.description(),
             new Schedule.Task(
-                request.scope(), request.uri(), request.passphrase(), request.revisions()),
+                ScheduleTargets.stored(request.scope(), services),
+                request.uri(),
+                request.passphrase(),
+                request.revisions()),
             times.timing(),
             ScheduleState.firstRunAt(times.firstRunMillis()));
     if (store.create(schedule)) {
@@ -134,7 +137,7 @@ public final class ScheduleCommands {
       case RESUME -> store.update(id, (_, state) -> state.withPaused(false)).isPresent();
       case DROP -> {
         store.drop(id);
-        new ScheduleHolds(services.history().holds()).release(id);
+        new ScheduleHolds(services).release(id);
         yield true;
       }
     };

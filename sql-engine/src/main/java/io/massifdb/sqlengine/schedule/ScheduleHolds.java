@@ -1,13 +1,18 @@
 package io.massifdb.sqlengine.schedule;
 
-import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.holds.HoldBound;
 import io.massifdb.cluster.holds.Holds;
 import io.massifdb.ddl.backup.BackupNames;
+import io.massifdb.ddl.backup.BackupScope;
 import io.massifdb.ddl.schedule.Schedule;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.changes.SpanUnion;
 import io.massifdb.sqlengine.backup.BackupHolds;
+import io.massifdb.sqlengine.session.SqlServices;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * A schedule's hold on the history since its newest backup, which its next incremental one needs.
@@ -22,9 +27,13 @@ final class ScheduleHolds {
   private static final Duration LENGTH_MAX = Duration.ofDays(30);
 
   private final Holds holds;
+  private final BackupHolds backups;
+  private final CatalogStore catalog;
 
-  ScheduleHolds(Holds holds) {
-    this.holds = holds;
+  ScheduleHolds(SqlServices services) {
+    this.holds = services.history().holds();
+    this.backups = new BackupHolds(services);
+    this.catalog = services.catalog();
   }
 
   /** Until the second run from now, so that one may fail. May be repeated. */
@@ -38,12 +47,14 @@ final class ScheduleHolds {
         HoldBound.until(Timestamp.ofMillis(Math.min(until, nowMillis + LENGTH_MAX.toMillis())));
     String name = name(schedule.id());
     Timestamp end = BackupNames.end(backup);
+    BackupScope scope = schedule.task().scope().withPartitions(catalog.latest().relations());
+    List<KeySpan> spans = SpanUnion.of(backups.spans(scope));
     try {
-      if (holds.find(name).filter(hold -> !hold.lost()).isPresent()) {
+      if (holds.find(name).filter(hold -> !hold.lost() && hold.spans().equals(spans)).isPresent()) {
         var _ = holds.advance(name, name, end, bound);
       } else {
         holds.release(name, name);
-        holds.create(new Hold(name, name, BackupHolds.spans(schedule.task().scope()), end, bound));
+        backups.create(name, name, scope, end, bound);
       }
     } catch (RuntimeException e) {
       // Without the hold the next backup is a full one.

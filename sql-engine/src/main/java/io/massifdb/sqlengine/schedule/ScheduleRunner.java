@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.schedule;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.backup.BackupNames;
+import io.massifdb.ddl.backup.BackupScope;
 import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.job.JobErrors;
 import io.massifdb.ddl.job.JobStatus;
@@ -11,7 +11,6 @@ import io.massifdb.ddl.schedule.ScheduleState.Result;
 import io.massifdb.ddl.schedule.ScheduleState.Run;
 import io.massifdb.ddl.schedule.ScheduleStore;
 import io.massifdb.ddl.schedule.ScheduleStore.Folders;
-import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.sqlengine.backup.BackupRequest;
@@ -48,7 +47,7 @@ final class ScheduleRunner {
   ScheduleRunner(SqlServices services, ScheduleStore store) {
     this.services = services;
     this.store = store;
-    this.holds = new ScheduleHolds(services.history().holds());
+    this.holds = new ScheduleHolds(services);
   }
 
   void advance(Schedule seen) {
@@ -157,14 +156,14 @@ final class ScheduleRunner {
   }
 
   private PlannedBackup plan(Schedule schedule, long now) {
-    requireTargets(schedule);
+    BackupScope scope = ScheduleTargets.current(schedule, services.catalog().latest());
     String chain = schedule.state().chain();
     if (chain != null
         && schedule.timing().full() != null
         && now < schedule.state().nextFullMillis()
         && holds.isKept(schedule, now)) {
       try {
-        return services.backups().plan(request(schedule, chain));
+        return services.backups().plan(request(schedule, scope, chain), services);
       } catch (RuntimeException e) {
         if (JobErrors.isTransient(e)) {
           throw e;
@@ -172,28 +171,17 @@ final class ScheduleRunner {
         LOG.warn("a full backup replaces an incremental one: schedule={}", schedule.id(), e);
       }
     }
-    return services.backups().plan(request(schedule, null));
-  }
-
-  /** Backups of nothing would succeed, and retention would delete those that have the data. */
-  private void requireTargets(Schedule schedule) {
-    CatalogSnapshot catalog = services.catalog().latest();
-    for (long id : schedule.task().scope().ids()) {
-      if (catalog.database(id).isEmpty() && catalog.relation(id).isEmpty()) {
-        throw new SqlException(
-            SqlState.UNDEFINED_OBJECT,
-            "a database or table of the schedule was dropped: create the schedule again");
-      }
-    }
+    return services.backups().plan(request(schedule, scope, null), services);
   }
 
   /**
    * @param chain null for a full backup
    */
-  private static BackupRequest request(Schedule schedule, @Nullable String chain) {
+  private static BackupRequest request(
+      Schedule schedule, BackupScope scope, @Nullable String chain) {
     Schedule.Task task = schedule.task();
     return new BackupRequest(
-        task.scope(),
+        scope,
         task.uri(),
         task.passphrase(),
         chain != null,

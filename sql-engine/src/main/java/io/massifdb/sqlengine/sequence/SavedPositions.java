@@ -37,6 +37,11 @@ public final class SavedPositions {
         SequenceEntry.epoch(earlier.entry(sequence)), SequenceEntry.epoch(entry(sequence)));
   }
 
+  /// Whether `setval` or RESTART has moved the sequence at any time.
+  public boolean wasEverSet(SequenceDescriptor sequence) {
+    return SequenceEntry.wasSetBetween(0, SequenceEntry.epoch(entry(sequence)));
+  }
+
   private byte @Nullable [] entry(SequenceDescriptor sequence) {
     return entries.get(CatalogKeys.sequence(sequence.id()));
   }

@@ -29,7 +29,7 @@ final class S3Clients {
   /** A socket's timeout does not cover writes. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(3);
 
-  private static final int ATTEMPTS = 3;
+  static final int ATTEMPTS = 3;
   private static final ScheduledThreadPoolExecutor TIMERS = timers();
 
   private S3Clients() {}

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.archive.FileNames;
 import io.massifdb.kvapi.archive.StoredFile;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -191,9 +193,51 @@ final class S3Destination implements Destination {
         "list",
         folder,
         s3 -> {
-          s3.listObjectsV2Paginator(request).forEach(action);
+          String token = null;
+          do {
+            ListObjectsV2Response page =
+                page(s3, request.toBuilder().continuationToken(token).build());
+            action.accept(page);
+            token = nextToken(page);
+          } while (token != null);
           return true;
         });
+  }
+
+  /// The SDK repeats no request whose answer began with 200. It fails on a body that breaks off,
+  /// and takes a missing one for an empty listing, which would hide the newest backups.
+  private static ListObjectsV2Response page(S3Client s3, ListObjectsV2Request request) {
+    for (int attempts = 0; ; ) {
+      try {
+        ListObjectsV2Response page = s3.listObjectsV2(request);
+        if (!isWhole(page, request)) {
+          throw SdkClientException.create("the server sent an incomplete listing");
+        }
+        return page;
+      } catch (SdkClientException | UncheckedIOException e) {
+        Integer made = e instanceof SdkClientException counted ? counted.numAttempts() : null;
+        attempts += made == null ? 1 : Math.max(1, made);
+        if (attempts >= S3Clients.ATTEMPTS || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static boolean isWhole(ListObjectsV2Response page, ListObjectsV2Request request) {
+    String next = nextToken(page);
+    if (next != null) {
+      return !next.equals(request.continuationToken());
+    }
+    Boolean truncated = page.isTruncated();
+    return truncated != null
+        ? !truncated
+        : page.name() != null || page.hasContents() || page.hasCommonPrefixes();
+  }
+
+  private static @Nullable String nextToken(ListObjectsV2Response page) {
+    String token = page.nextContinuationToken();
+    return token == null || token.isEmpty() ? null : token;
   }
 
   private static String below(String prefix, String key) {

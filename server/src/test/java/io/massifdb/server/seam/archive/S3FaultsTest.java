@@ -19,9 +19,15 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers that a real server cannot be made to give, from a scripted one on loopback. */
 class S3FaultsTest {
+  private static final String LISTING =
+      "<ListBucketResult><IsTruncated>false</IsTruncated>"
+          + "<Contents><Key>p/1.mbk</Key><Size>1</Size></Contents></ListBucketResult>";
+
   private final List<HttpExchange> requests = new CopyOnWriteArrayList<>();
   private HttpServer server;
 
@@ -96,6 +102,37 @@ class S3FaultsTest {
         });
 
     assertThat(destination.get("1.mbk", 4).orElseThrow()).isEqualTo(bytes("abcd"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        "<ListBucketResult><Contents><Key>p/1.m",
+        "<html>a proxy</html>",
+        "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>"
+      })
+  void aBrokenListingIsRepeatedAndNeverTakenForAnEmptyOne(String broken) throws IOException {
+    Destination destination =
+        serve(exchange -> answer(exchange, 200, requests.size() == 2 ? LISTING : broken));
+    assertThat(destination.list("")).extracting(StoredFile::name).containsExactly("1.mbk");
+    assertRefused(Kind.UNAVAILABLE, "cannot list", () -> destination.list(""));
+    assertThat(requests).hasSize(2 + 3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 40})
+  void aListingWhoseConnectionBreaksIsRepeated(int sent) throws IOException {
+    Destination destination =
+        serve(exchange -> {
+          exchange.sendResponseHeaders(200, LISTING.length());
+          exchange
+              .getResponseBody()
+              .write(bytes(LISTING), 0, requests.size() == 1 ? sent : LISTING.length());
+          exchange.getResponseBody().flush();
+          exchange.close();
+        });
+    assertThat(destination.list("")).extracting(StoredFile::name).containsExactly("1.mbk");
   }
 
   @Test

@@ -1,0 +1,48 @@
+package io.massifdb.sqlengine.backup;
+
+import io.massifdb.catalog.descriptor.DescriptorCodec;
+import io.massifdb.ddl.backup.BackupSpec;
+import io.massifdb.ddl.backup.CatalogHistory;
+import io.massifdb.ddl.job.Pauses;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.changes.Change;
+import io.massifdb.kvapi.changes.ChangeQuery;
+import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.txnlayer.changes.ChangeReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Reads the versions of all descriptors during the time that a backup covers.
+final class CatalogHistoryReader {
+  private static final Duration PAGE_BUDGET = Duration.ofSeconds(30);
+
+  private CatalogHistoryReader() {}
+
+  /// The end of a backup is the last timestamp of a millisecond, which may not be over yet.
+  static void awaitEnd(SqlServices services, BackupSpec spec, Runnable cancelled) {
+    while (!services.transactions().now().isAfter(spec.end())) {
+      cancelled.run();
+      Pauses.sleep(services.clock(), Duration.ofMillis(1));
+    }
+  }
+
+  static CatalogHistory read(SqlServices services, BackupSpec spec) {
+    List<CatalogHistory.Revision> revisions = new ArrayList<>();
+    Consumer<Change> add =
+        change ->
+            revisions.add(
+                new CatalogHistory.Revision(
+                    CatalogKeys.idOf(change.key()),
+                    change.at(),
+                    change.value() == null ? null : DescriptorCodec.decode(change.value())));
+    ChangeReader changes = services.history().changes();
+    changes.forEach(ChangeQuery.live(CatalogKeys.OBJECTS, spec.base()), PAGE_BUDGET, add);
+    if (spec.coversInterval()) {
+      changes.forEach(
+          ChangeQuery.all(CatalogKeys.OBJECTS, spec.start(), spec.end()), PAGE_BUDGET, add);
+    }
+    return new CatalogHistory(revisions);
+  }
+}
