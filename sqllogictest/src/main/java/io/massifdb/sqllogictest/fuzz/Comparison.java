@@ -138,7 +138,7 @@ final class Comparison {
     return ordered && !twins && !sameOrder ? new Verdict.Different("order") : new Verdict.Same();
   }
 
-  private static List<String> bare(List<String> columns) {
+  static List<String> bare(List<String> columns) {
     return columns.stream().map(column -> column.replaceFirst("\\(.*", "")).toList();
   }
 

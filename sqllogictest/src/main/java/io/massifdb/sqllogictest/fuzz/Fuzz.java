@@ -2,8 +2,10 @@ package io.massifdb.sqllogictest.fuzz;
 
 import io.massifdb.sqllogictest.fuzz.Comparison.Verdict;
 import io.massifdb.sqllogictest.fuzz.Pair.Finding;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -34,6 +37,8 @@ import picocli.CommandLine.Option;
  *
  * <p>With {@code --dml} the cases change rows and build on each other ({@link DmlComparison}).
  *
+ * <p>With {@code --schemas} each case has a schema that crosses features ({@link CrossCampaign}).
+ *
  * <p>Exit code 0: no difference; 1: some; 2: bad usage.
  */
 @Command(
@@ -41,7 +46,12 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = "Runs generated statements on MassifDB and PostgreSQL and compares the answers.",
-    footer = {"", "The databases get a schema called fuzz, which is dropped first."})
+    footer = {
+      "",
+      "The databases get a schema called fuzz, which is dropped first.",
+      "--schemas drops and creates the databases fuzz_case and fuzz_copy",
+      "and the roles fuzz_ann, fuzz_bob and fuzz_eve."
+    })
 public final class Fuzz implements Callable<Integer> {
   private static final int CASES_PER_BATCH = 100;
 
@@ -95,6 +105,8 @@ public final class Fuzz implements Callable<Integer> {
   @Option(names = "--no-shrink", description = "Print differences as they were found.")
   private boolean noShrink;
 
+  @Mixin private CrossCampaign.Options crossed = new CrossCampaign.Options();
+
   private final PrintStream out;
   private final Map<String, Integer> allowed = new TreeMap<>();
   private final Map<String, Integer> different = new TreeMap<>();
@@ -115,7 +127,7 @@ public final class Fuzz implements Callable<Integer> {
     line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
     line.setExecutionExceptionHandler((failure, command, _) -> {
-      if (!(failure instanceof SQLException)) {
+      if (!(failure instanceof SQLException || failure instanceof UncheckedIOException)) {
         throw failure;
       }
       command.getErr().println("fuzz: " + failure.getMessage());
@@ -125,7 +137,10 @@ public final class Fuzz implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws SQLException {
+  public Integer call() throws SQLException, IOException {
+    if (crossed.schemas != 0) {
+      return crossFeatures();
+    }
     if (!forms.isEmpty() && (dml || postgresUrl == null)) {
       System.err.println("fuzz: --forms needs --postgres-url and does not go with --dml");
       return CommandLine.ExitCode.USAGE;
@@ -150,6 +165,21 @@ public final class Fuzz implements Callable<Integer> {
     allowed.forEach((why, count) -> out.printf("  allowed: %s: %d%n", why, count));
     different.forEach((kind, count) -> out.printf("  DIFFERENT: %s: %d%n", kind, count));
     return different.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private int crossFeatures() throws SQLException, IOException {
+    if (postgresUrl == null || dml || missing || !forms.isEmpty()) {
+      System.err.println(
+          "fuzz: --schemas needs --postgres-url and takes none of --dml, --forms and --missing");
+      return CommandLine.ExitCode.USAGE;
+    }
+    if (crossed.schemas < 0 || (crossed.sample != 0 && crossed.sample < 3)) {
+      System.err.println("fuzz: --schemas must be positive, and --sample 0 or at least 3");
+      return CommandLine.ExitCode.USAGE;
+    }
+    return new CrossCampaign(crossed, seed, kinds, !noShrink, out).run(postgresUrl, url, firstBatch)
+        ? CommandLine.ExitCode.OK
+        : CommandLine.ExitCode.SOFTWARE;
   }
 
   private int compareDml() throws SQLException {
@@ -209,7 +239,7 @@ public final class Fuzz implements Callable<Integer> {
     }
   }
 
-  private static Properties properties() {
+  static Properties properties() {
     Properties properties = new Properties();
     properties.setProperty("preferQueryMode", "simple");
     properties.setProperty("socketTimeout", "60");

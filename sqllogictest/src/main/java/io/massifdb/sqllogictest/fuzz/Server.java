@@ -20,11 +20,17 @@ final class Server implements AutoCloseable {
   static final int ROWS_MAX = 20_000;
 
   private final String url;
+  private final String searchPath;
   private final Properties properties;
   private @Nullable Connection connection;
   private @Nullable Statement statement;
 
   Server(String url, Properties properties) {
+    this(url, properties, SCHEMA);
+  }
+
+  Server(String url, Properties properties, String searchPath) {
+    this.searchPath = searchPath;
     this.url = url;
     this.properties = properties;
   }
@@ -89,7 +95,7 @@ final class Server implements AutoCloseable {
     if (statement == null || connection == null || connection.isClosed()) {
       connection = DriverManager.getConnection(url, properties);
       statement = connection.createStatement();
-      statement.execute("SET search_path = " + SCHEMA);
+      statement.execute("SET search_path = " + searchPath);
       statement.execute("SET statement_timeout = '10s'");
     }
     return statement;

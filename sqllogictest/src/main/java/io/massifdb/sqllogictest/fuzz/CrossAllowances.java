@@ -1,0 +1,43 @@
+package io.massifdb.sqllogictest.fuzz;
+
+import io.massifdb.sqllogictest.fuzz.Outcome.Failure;
+import java.util.List;
+import java.util.Optional;
+
+/// The documented differences that a case may meet. The summary of a run counts each by its name.
+/// In all of them MassifDB fails, so none hides a wrong row or a missing refusal.
+final class CrossAllowances {
+  /// A statement that matches `statement` and fails with this state and these words.
+  private record Limit(String name, String statement, String state, String words) {}
+
+  private static final List<Limit> LIMITS = List.of();
+
+  private CrossAllowances() {}
+
+  /// Names the documented limit for which MassifDB refused the statement.
+  static Optional<String> refusal(String sql, Outcome actual) {
+    return LIMITS.stream()
+        .filter(limit ->
+            actual instanceof Failure(String state, String message)
+                && state.equals(limit.state())
+                && message.contains(limit.words())
+                && sql.matches(limit.statement()))
+        .map(Limit::name)
+        .findFirst();
+  }
+
+  /// A statement that breaks several rules may report any of them.
+  static Optional<String> otherError(String sql, Outcome expected, Outcome actual) {
+    return expected instanceof Failure first
+            && actual instanceof Failure second
+            && concernsARow(first)
+            && concernsARow(second)
+        ? Optional.of("both refuse a row, with " + first.state() + " and " + second.state())
+        : Optional.empty();
+  }
+
+  private static boolean concernsARow(Failure failure) {
+    return failure.state().matches("2[123]...|44000|P0001")
+        || failure.message().contains("violates row-level security");
+  }
+}

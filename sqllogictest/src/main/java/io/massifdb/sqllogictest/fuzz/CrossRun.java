@@ -1,0 +1,230 @@
+package io.massifdb.sqllogictest.fuzz;
+
+import static io.massifdb.sqllogictest.fuzz.CrossDifference.require;
+import static io.massifdb.sqllogictest.fuzz.CrossDifference.requireEqual;
+import static io.massifdb.sqllogictest.fuzz.CrossServers.DATABASE;
+
+import io.massifdb.sqllogictest.fuzz.Comparison.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Plays one case in a new database of each server, up to its first difference.
+final class CrossRun {
+  private static final Case EXACT = Case.query(Tree.word(""), false, false, false);
+
+  /// @param steps the steps up to the difference
+  /// @param effective those of them that may have changed something, and the last
+  /// @param script what ran, for psql
+  record Finding(
+      CrossDifference difference, List<Tree> steps, List<Tree> effective, String script) {}
+
+  private final CrossServers servers;
+  private final Consumer<String> count;
+  private final Server expected;
+  private final Server actual;
+  private final CrossBackup backup;
+  private final CrossSubscriber subscriber;
+  private final StringBuilder script = new StringBuilder();
+  private boolean hasSequences;
+  private boolean inTransaction;
+  private int sequencePosition;
+
+  /// @param count receives a label for each statement and each allowed difference
+  CrossRun(CrossServers servers, Consumer<String> count) {
+    this.servers = servers;
+    this.count = count;
+    expected = servers.postgres().connect(DATABASE);
+    actual = servers.massif().connect(DATABASE);
+    backup = new CrossBackup(servers, actual, this::print);
+    subscriber = new CrossSubscriber(servers, actual);
+  }
+
+  Optional<Finding> play(List<Tree> steps) {
+    List<Tree> played = new ArrayList<>();
+    List<Tree> effective = new ArrayList<>();
+    try (expected;
+        actual;
+        subscriber) {
+      prepare();
+      for (Tree step : steps) {
+        played.add(step);
+        effective.add(step);
+        if (!step(step.text())) {
+          effective.removeLast();
+        }
+      }
+      finish();
+      return Optional.empty();
+    } catch (CrossDifference difference) {
+      String roles = CrossTables.everybody();
+      print(
+          (inTransaction ? "ROLLBACK; " : "")
+              + "RESET ROLE; DROP OWNED BY "
+              + roles
+              + " CASCADE; DROP ROLE "
+              + roles);
+      return Optional.of(new Finding(difference, played, effective, script.toString()));
+    }
+  }
+
+  private void prepare() throws CrossDifference {
+    servers.clear();
+    require(servers.postgres().admin(), "CREATE DATABASE " + DATABASE);
+    require(servers.massif().admin(), "CREATE DATABASE " + DATABASE);
+    requireOfBoth(
+        "CREATE ROLE "
+            + String.join("; CREATE ROLE ", CrossDraft.ROLES)
+            + "; GRANT CREATE ON SCHEMA public TO PUBLIC");
+  }
+
+  /// Returns whether the step may have changed something.
+  private boolean step(String text) throws CrossDifference {
+    if (text.startsWith("BACKUP")) {
+      backup.take(text);
+    } else if (text.startsWith("CREATE PUBLICATION")) {
+      for (String identity : require(expected, CrossSubscriber.IDENTITIES)) {
+        requireOfBoth(identity);
+      }
+      requireOfBoth(CrossSubscriber.END_MARK);
+      requireOfBoth(text);
+      script.append("-- PostgreSQL subscribes here.\n");
+      subscriber.start(expected);
+    } else if (text.equals(CrossDump.COMMAND)) {
+      compareRows();
+      script.append(text).append('\n');
+      requireEqual(
+          "pg_dump",
+          "PostgreSQL",
+          CrossDump.lines(servers.pgDump(), servers.postgres(), DATABASE),
+          "MassifDB",
+          CrossDump.lines(servers.pgDump(), servers.massif(), DATABASE));
+    } else {
+      return statements(text);
+    }
+    return true;
+  }
+
+  private boolean statements(String text) throws CrossDifference {
+    hasSequences |= text.contains("CREATE SEQUENCE") || text.contains("AS IDENTITY");
+    boolean changed = false;
+    boolean failed = false;
+    for (String sql : text.split(CrossDraft.NEXT, -1)) {
+      boolean ends = sql.equals("COMMIT") || sql.equals("ROLLBACK");
+      inTransaction = sql.startsWith("BEGIN") || (inTransaction && !ends);
+      if (sql.startsWith("SET ROLE")) {
+        requireOfBoth(sql);
+      } else if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
+        boolean succeeded = compare(failed && ends ? "ROLLBACK" : sql);
+        changed |= succeeded && !sql.matches("SELECT .* FROM .*");
+        if (failed && succeeded && inTransaction) {
+          alignSequences(text);
+          failed = false;
+        }
+        failed |= !succeeded;
+      }
+    }
+    if (text.startsWith("SET ROLE")) {
+      requireOfBoth("RESET ROLE");
+    }
+    if (failed) {
+      alignSequences("");
+    }
+    return changed && !(failed && text.endsWith("COMMIT"));
+  }
+
+  /// Neither server promises how many numbers a failed statement has drawn.
+  private void alignSequences(String openStep) throws CrossDifference {
+    if (hasSequences) {
+      sequencePosition += 1000;
+      String align = "SELECT count(setval(seqrelid, " + sequencePosition + ")) FROM pg_sequence";
+      requireOfBoth(
+          openStep.startsWith("SET ROLE")
+              ? "RESET ROLE; " + align + "; " + openStep.substring(0, openStep.indexOf(';'))
+              : align);
+    }
+  }
+
+  /// Returns whether the statement succeeded.
+  private boolean compare(String sql) throws CrossDifference {
+    Outcome second = actual.run(sql);
+    Optional<String> limit = CrossAllowances.refusal(sql, second);
+    if (limit.isPresent()) {
+      // PostgreSQL skips the statement, so the servers stay equal and the case goes on.
+      count.accept("allowed: MassifDB refuses " + limit.get());
+      return false;
+    }
+    print(sql);
+    Outcome first = expected.run(sql);
+    boolean succeeded = !(first instanceof Outcome.Failure);
+    count.accept(succeeded ? "statements that succeeded" : "statements that failed");
+    if (Comparison.compare(
+            withoutModifiers(first), withoutModifiers(second), sql.startsWith("INSERT"), EXACT)
+        instanceof Verdict.Different(String kind)) {
+      Optional<String> why = CrossAllowances.otherError(sql, first, second);
+      if (kind.equals("rows")
+          && first instanceof Outcome.Rows one
+          && second instanceof Outcome.Rows other) {
+        requireEqual(
+            CrossDifference.verb(sql) + ": rows",
+            "PostgreSQL",
+            lines(one),
+            "MassifDB",
+            lines(other));
+      }
+      if (why.isEmpty()) {
+        throw new CrossDifference(
+            CrossDifference.verb(sql) + ": " + kind,
+            sql + "\nPostgreSQL: " + first.text() + "\nMassifDB:   " + second.text());
+      }
+      count.accept("allowed: " + why.get());
+    }
+    return succeeded;
+  }
+
+  private static List<String> lines(Outcome.Rows rows) {
+    return rows.rows().stream().map(row -> String.join(",", row)).toList();
+  }
+
+  /// [Comparison] allows different type modifiers, and then does not look at the rows. The driver
+  /// calls a bigint `bigserial` if the server names its table, which MassifDB omits for RETURNING.
+  private static Outcome withoutModifiers(Outcome outcome) {
+    return outcome instanceof Outcome.Rows(var columns, var rows)
+        ? new Outcome.Rows(
+            Comparison.bare(columns).stream().map(it -> it.replace("bigserial", "int8")).toList(),
+            rows)
+        : outcome;
+  }
+
+  private void finish() throws CrossDifference {
+    CrossContents.check(actual, compareRows(), "CHECK TABLE");
+    backup.compare();
+    subscriber.compare();
+  }
+
+  /// Returns the tables. Temporary objects go first, since no dump or backup has them.
+  private List<String> compareRows() throws CrossDifference {
+    requireOfBoth("DISCARD TEMP");
+    List<String> tables = CrossContents.tables(expected);
+    requireEqual("tables", "PostgreSQL", tables, "MassifDB", CrossContents.tables(actual));
+    print(CrossContents.query(tables));
+    requireEqual(
+        "final rows",
+        "PostgreSQL",
+        CrossContents.rows(expected, tables),
+        "MassifDB",
+        CrossContents.rows(actual, tables));
+    return tables;
+  }
+
+  private void requireOfBoth(String sql) throws CrossDifference {
+    print(sql);
+    require(expected, sql);
+    require(actual, sql);
+  }
+
+  private void print(String sql) {
+    script.append(sql).append(CrossDraft.NEXT);
+  }
+}
