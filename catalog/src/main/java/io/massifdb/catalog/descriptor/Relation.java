@@ -24,4 +24,14 @@ public sealed interface Relation extends Descriptor
       case RoutineDescriptor routine -> routine.kind().word();
     };
   }
+
+  /// The same object under another owner.
+  default Relation ownedBy(String role) {
+    return switch (this) {
+      case TableDescriptor table -> table.withOwner(role).withVersion(table.version() + 1);
+      case SequenceDescriptor sequence -> sequence.withOwner(role);
+      case RoutineDescriptor routine -> routine.withOwner(role);
+      case TypeDescriptor type -> type.with(type.name(), type.schemaId(), type.type(), role);
+    };
+  }
 }

@@ -29,10 +29,10 @@ public record RowSecurity(Set<Option> options, List<Policy> policies) {
 
   /// Whether the role sees and writes only the rows that the table's policies allow.
   public static boolean restricts(TableDescriptor table, Rights role) {
-    RowSecurity security = table.properties().security();
+    RowSecurity security = role.governing(table).properties().security();
     return security.has(Option.ENABLED)
         && !role.bypassesRowSecurity()
-        && (security.has(Option.FORCED) || !role.owns(table.owner()));
+        && (security.has(Option.FORCED) || !role.ownsRelation(table));
   }
 
   public boolean has(Option option) {

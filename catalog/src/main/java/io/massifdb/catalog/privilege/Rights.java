@@ -3,6 +3,7 @@ package io.massifdb.catalog.privilege;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -16,10 +17,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a user may do, by one catalog. A superuser may do everything. So may somebody for whom
-/// there is no role, who can only have come in where any user is trusted, as in a demo.
+/// What a user may do, by one catalog. A superuser may do everything. A name without a role has
+/// only the privileges of PUBLIC and the objects created under it, unless it is the login of a
+/// session on a server that trusts every user.
 ///
 /// A role has the privileges of the roles that it is a member of, and of those that they are
 /// members of, as far as each on the way inherits; and those of everybody. An owner may do
@@ -30,13 +33,16 @@ public final class Rights {
   private final @Nullable RoleDescriptor role;
   private final boolean unrestricted;
   private final Set<Long> inherited;
+  private final @Nullable PastRead past;
 
   private Rights(
       CatalogSnapshot catalog,
       String user,
       @Nullable RoleDescriptor role,
       boolean unrestricted,
-      Set<Long> inherited) {
+      Set<Long> inherited,
+      @Nullable PastRead past) {
+    this.past = past;
     this.catalog = catalog;
     this.user = user;
     this.role = role;
@@ -54,7 +60,42 @@ public final class Rights {
     if (role != null) {
       roles.addAll(reached(catalog, role, true));
     }
-    return new Rights(catalog, user, role, unrestricted, roles);
+    return new Rights(catalog, user, role, unrestricted, roles, null);
+  }
+
+  /// These rights for a transaction that sees the descriptors of the past; null for the present.
+  public Rights reading(@Nullable PastRead read) {
+    return new Rights(catalog, user, role, unrestricted, inherited, read);
+  }
+
+  /// The rights of another role in the same transaction.
+  public Rights ofRole(String name) {
+    return of(catalog, name, false).reading(past);
+  }
+
+  /// The rights with which a view of this owner reads for this user. An owner without a role lends
+  /// no rights beyond its own objects, but does not restrict a superuser either.
+  public Rights ofViewOwner(String owner) {
+    return of(catalog, owner, unrestricted).reading(past);
+  }
+
+  /// The version of the relation whose owner, privileges and policies apply.
+  @SuppressWarnings("unchecked") // an id never passes to an object of another kind
+  public <T extends Relation> T governing(T relation) {
+    return past == null ? relation : (T) past.newest(relation);
+  }
+
+  public SchemaDescriptor governing(SchemaDescriptor schema) {
+    return past == null ? schema : catalog.schema(schema.id()).orElse(schema);
+  }
+
+  /// False for an object of the past that no privilege opens; see [PastRead].
+  public boolean isOpen(Relation relation) {
+    return past == null || past.isOpen(relation);
+  }
+
+  public boolean ownsRelation(Relation relation) {
+    return unrestricted || owns(governing(relation).owner());
   }
 
   /// The role and those that it is a member of, directly or not.
@@ -182,36 +223,41 @@ public final class Rights {
   }
 
   public boolean may(String privilege, TableDescriptor table) {
-    return may(privilege, table.owner(), table.properties().privileges());
+    TableDescriptor now = governing(table);
+    return isOpen(table) && may(privilege, now.owner(), now.properties().privileges());
   }
 
   /// Whether the user has the privilege on the table or on this column of it.
   public boolean mayOnColumn(String privilege, TableDescriptor table, int columnId) {
-    return may(privilege, table)
-        || table.properties().privileges().stream()
-            .anyMatch(it ->
-                it.columnId() == columnId
-                    && it.name().equals(privilege)
-                    && inherited.contains(it.roleId()));
+    return (past == null || past.isOpen(table, columnId, this))
+        && (may(privilege, table)
+            || granted(privilege, table).anyMatch(it -> it.columnId() == columnId));
   }
 
   /// Whether the user has the privilege on the table or on any column of it.
   public boolean mayOnAnyColumn(String privilege, TableDescriptor table) {
-    return may(privilege, table)
-        || table.properties().privileges().stream()
-            .anyMatch(it -> it.name().equals(privilege) && inherited.contains(it.roleId()));
+    return may(privilege, table) || granted(privilege, table).findAny().isPresent();
+  }
+
+  private Stream<Privilege> granted(String privilege, TableDescriptor table) {
+    return governing(table).properties().privileges().stream()
+        .filter(
+            it -> it.name().equals(privilege) && inherited.contains(it.roleId()) && isOpen(table));
   }
 
   public boolean may(String privilege, SequenceDescriptor sequence) {
-    return may(privilege, sequence.owner(), sequence.privileges());
+    SequenceDescriptor now = governing(sequence);
+    return isOpen(sequence) && may(privilege, now.owner(), now.privileges());
   }
 
   public boolean may(String privilege, RoutineDescriptor routine) {
-    return may(privilege, routine.owner(), routine.privileges());
+    RoutineDescriptor now = governing(routine);
+    return isOpen(routine) && may(privilege, now.owner(), now.privileges());
   }
 
   public boolean may(String privilege, SchemaDescriptor schema) {
-    return may(privilege, owner(schema), schema.privileges());
+    SchemaDescriptor now = governing(schema);
+    return may(privilege, owner(now), now.privileges());
   }
 
   /// Whether the user may look into the schema. A temporary schema belongs to a session, not to a
@@ -221,6 +267,8 @@ public final class Rights {
   }
 
   public boolean may(String privilege, DatabaseDescriptor database) {
-    return may(privilege, database.owner(), database.privileges());
+    DatabaseDescriptor now =
+        past == null ? database : catalog.database(database.id()).orElse(database);
+    return may(privilege, now.owner(), now.privileges());
   }
 }

@@ -96,7 +96,7 @@ public final class Owners {
     }
     for (Relation relation : catalog.relations()) {
       if (relation.databaseId() == databaseId && relation.owner().equals(oldOwner)) {
-        result = result.with(withOwner(relation, newOwner));
+        result = result.with(relation.ownedBy(newOwner));
       }
     }
     return Publications.reassigned(oldOwner, newOwner, databaseId, result);
@@ -112,15 +112,6 @@ public final class Owners {
       result = reassigned(oldName, newName, database.id(), result);
     }
     return result;
-  }
-
-  private static Relation withOwner(Relation relation, String owner) {
-    return switch (relation) {
-      case TableDescriptor table -> table.withOwner(owner).withVersion(table.version() + 1);
-      case SequenceDescriptor sequence -> sequence.withOwner(owner);
-      case RoutineDescriptor routine -> routine.withOwner(owner);
-      case TypeDescriptor type -> type.with(type.name(), type.schemaId(), type.type(), owner);
-    };
   }
 
   /** Nothing is granted to the role or by it any more, in any database. */

@@ -51,7 +51,7 @@ public final class CatalogKeys {
     return Keys.append(kind, longBytes(id));
   }
 
-  static Key of(Descriptor descriptor) {
+  public static Key of(Descriptor descriptor) {
     Key kind =
         switch (descriptor) {
           case DatabaseDescriptor _ -> DATABASES;

@@ -25,8 +25,7 @@ public final class AccessCheck {
    * 42501 for the first thing that he may not.
    *
    * @param catalog what the statement sees
-   * @param now another one if that is in the past: what was granted then counts only for what is
-   *     gone now
+   * @param now the catalog of today, if that is in the past
    */
   public static void require(
       List<Access> accesses, CatalogSnapshot catalog, CatalogSnapshot now, Rights user) {
@@ -90,15 +89,23 @@ public final class AccessCheck {
   private static void requireOne(
       Access.OnRelation access, CatalogSnapshot catalog, CatalogSnapshot now, Rights user) {
     String owner = access.owner();
-    if (owner == null && user.isUnrestricted()) {
+    if (owner == null && user.isUnrestricted() && now == catalog) {
       return;
     }
-    long id = access.relationId();
-    Relation relation = now.relation(id).or(() -> catalog.relation(id)).orElse(null);
-    // Who owns a view without being a role came in where everybody is trusted.
-    Rights rights = owner == null ? user : Rights.of(now, owner, true);
-    if (relation != null && !may(access, relation, rights)) {
-      throw Rights.denied(relation.kindName(), relation.name());
+    Relation relation = catalog.relation(access.relationId()).orElse(null);
+    if (relation == null) {
+      return;
+    }
+    if (!may(access, relation, owner == null ? user : user.ofViewOwner(owner))) {
+      SqlException denied = Rights.denied(relation.kindName(), relation.name());
+      throw user.isOpen(relation)
+          ? denied
+          : denied.withDetail(
+              "It was dropped or redefined since, so only its owner may use it as it was.");
+    }
+    long schemaId = user.governing(relation).schemaId();
+    if (owner == null && schemaId != relation.schemaId()) {
+      now.schema(schemaId).ifPresent(schema -> requireUsage(schema, user));
     }
   }
 

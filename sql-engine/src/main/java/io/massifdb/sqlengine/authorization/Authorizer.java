@@ -62,7 +62,7 @@ public final class Authorizer {
 
   /** A table's owner and its database's owner may. */
   public static boolean mayAnalyze(Rights user, TableDescriptor table) {
-    return user.owns(table.owner())
+    return user.ownsRelation(table)
         || user.catalog()
             .database(table.databaseId())
             .filter(it -> user.owns(it.owner()))

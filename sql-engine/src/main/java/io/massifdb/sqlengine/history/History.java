@@ -7,14 +7,21 @@ import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.feed.ChangeFeed;
 import io.massifdb.execution.feed.FeedScope;
 import io.massifdb.execution.feed.FeedServices;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.changes.Change;
+import io.massifdb.kvapi.changes.ChangeQuery;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import io.massifdb.txnlayer.changes.ChangeReader;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** What a node offers to those who read the past. Thread-safe. */
 public final class History {
@@ -69,5 +76,22 @@ public final class History {
 
   public CatalogSnapshot catalogAt(Timestamp at) {
     return catalog.read(readAt(at));
+  }
+
+  /// The last version that wrote a value to the key after a time, even if it was deleted later.
+  public Optional<Change> lastWrite(Key key, Timestamp after) {
+    List<Change> last = new ArrayList<>(1);
+    changes()
+        .forEach(
+            ChangeQuery.all(KeySpan.of(key), after, changes().now()),
+            Duration.ofSeconds(10),
+            change -> {
+              if (change.value() != null
+                  && (last.isEmpty() || change.at().isAfter(last.getFirst().at()))) {
+                last.clear();
+                last.add(change);
+              }
+            });
+    return last.stream().findFirst();
   }
 }

@@ -12,6 +12,7 @@ import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.nested.Bindings;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.lexer.Redaction;
 import io.massifdb.sqlfrontend.plpgsql.Command;
 import io.massifdb.sqlfrontend.plpgsql.Names;
 import io.massifdb.sqlfrontend.plpgsql.Place;
@@ -337,7 +338,7 @@ final class Frame {
   }
 
   private static String quoted(String sql) {
-    return "SQL statement \"" + sql + "\"";
+    return "SQL statement \"" + Redaction.withoutSecrets(sql) + "\"";
   }
 
   /** The error with this call's place in its context, once. */

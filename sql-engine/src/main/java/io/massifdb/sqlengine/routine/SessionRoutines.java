@@ -212,7 +212,7 @@ public final class SessionRoutines implements RoutinePort {
     depth++;
     try {
       return routine.options().securityDefiner()
-          ? session.user().as(routine.owner(), set)
+          ? session.user().as(session.user().rights().governing(routine).owner(), set)
           : set.get();
     } catch (StackOverflowError _) {
       throw tooDeep();

@@ -63,6 +63,15 @@ public final class DdlContexts {
    * Throws 42501 unless the user may run the statement. The planner does not see such statements.
    */
   public void authorize(Statement statement) {
-    Authorizer.check(statement, this::current);
+    Authorizer.check(
+        statement,
+        () -> {
+          transaction.ensure();
+          CatalogSnapshot today = session.user().rights().catalog();
+          // These two name tables of the past, and check today's rights on each of them themselves.
+          boolean namesTables =
+              statement instanceof Statement.LockTable || statement instanceof Statement.CheckTable;
+          return of(namesTables ? transaction.catalog() : today);
+        });
   }
 }

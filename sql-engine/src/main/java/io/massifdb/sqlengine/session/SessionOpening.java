@@ -8,6 +8,7 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.audit.AuditEvent;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.authorization.CatalogPast;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.backend.ShownTransaction;
 import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
@@ -78,7 +79,12 @@ final class SessionOpening {
             settings,
             new ShownTransaction(
                 services.backends().contention().recent(), processId, login, activity));
-    SessionUser user = new SessionUser(identity, settings, this::catalogOfRights);
+    SessionUser user =
+        new SessionUser(
+            identity,
+            settings,
+            this::catalogOfRights,
+            new CatalogPast(transaction, services.history()));
     Authorizer.checkConnect(
         user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
     if (ReplicationCommands.areAskedFor(parameters)) {

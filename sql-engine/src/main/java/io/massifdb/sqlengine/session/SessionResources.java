@@ -193,7 +193,7 @@ public final class SessionResources {
         session.user().current(),
         session.searchPath().all(),
         state,
-        session.user().isTrusted());
+        session.user().rights());
   }
 
   void report(IgnoredNotice notice) {

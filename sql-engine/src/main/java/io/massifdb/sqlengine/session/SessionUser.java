@@ -2,11 +2,15 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.privilege.PastRead;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.authorization.CatalogPast;
 import io.massifdb.sqlengine.settings.SessionSettings;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +30,11 @@ public final class SessionUser {
   private final Login identity;
   private final SessionSettings settings;
   private final Supplier<CatalogSnapshot> catalog;
+  private final CatalogPast past;
+
+  /// The ids that these names had when SET ROLE or SET SESSION AUTHORIZATION admitted them.
+  private final Map<String, Long> assumed = new HashMap<>();
+
   // Each statement asks several times who the user is.
   private String current = "";
   private @Nullable String definer;
@@ -34,8 +43,14 @@ public final class SessionUser {
 
   private @Nullable Rights rights;
   private @Nullable CatalogSnapshot rightsCatalog;
+  private boolean rightsReadPast;
 
-  SessionUser(Login identity, SessionSettings settings, Supplier<CatalogSnapshot> catalog) {
+  SessionUser(
+      Login identity,
+      SessionSettings settings,
+      Supplier<CatalogSnapshot> catalog,
+      CatalogPast past) {
+    this.past = past;
     this.login = identity.name();
     this.identity = identity;
     this.settings = settings;
@@ -51,9 +66,11 @@ public final class SessionUser {
 
   /** {@code current_user}. */
   public String current() {
-    if (definer != null) {
-      return definer;
-    }
+    return definer != null ? definer : outer();
+  }
+
+  /// The current user outside of all routines.
+  private String outer() {
     if (currentVersion != settings.version()) {
       currentVersion = settings.version();
       String role = settings.get(ROLE);
@@ -113,9 +130,16 @@ public final class SessionUser {
   public Rights rights() {
     CatalogSnapshot now = catalog.get();
     Rights known = rights;
-    if (known == null || rightsCatalog != now || !known.user().equals(current())) {
-      identity.requireNoNamesake(now);
+    if (known == null
+        || rightsCatalog != now
+        || rightsReadPast != past.isRead()
+        || !known.user().equals(current())) {
+      requireNoNamesake(outer(), now);
       known = Rights.of(now, current(), isTrusted());
+      rightsReadPast = past.isRead();
+      if (rightsReadPast) {
+        known = known.reading(new PastRead(Rights.of(now, outer(), isTrusted(outer())), past));
+      }
       rights = known;
       rightsCatalog = now;
     }
@@ -124,16 +148,27 @@ public final class SessionUser {
 
   private Rights rightsOf(String user) {
     CatalogSnapshot now = catalog.get();
-    identity.requireNoNamesake(now);
+    requireNoNamesake(user, now);
     return Rights.of(now, user, isTrusted(user));
+  }
+
+  /// Rights are looked up by name, so a later role of the same name must not lend its own.
+  private void requireNoNamesake(String user, CatalogSnapshot now) {
+    identity.requireNoNamesake(now);
+    Long id = assumed.get(user);
+    if (id != null && now.role(user).filter(it -> it.id() != id).isPresent()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: role \"" + user + "\" was replaced after this session assumed it");
+    }
   }
 
   /**
    * Refuses DDL by a session whose role was dropped: it would create objects whose owner has no
-   * role, and a view of such an owner may read every table.
+   * role.
    */
   public void requireRole(CatalogSnapshot changed) {
-    identity.requireNoNamesake(changed);
+    requireNoNamesake(outer(), changed);
     if (!isTrusted() && changed.role(current()).isEmpty()) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE,
@@ -147,6 +182,7 @@ public final class SessionUser {
     String role = value == null ? NONE : value;
     if (!role.equals(NONE) && !role.equals(session())) {
       Authorizer.checkSetRole(rightsOf(session()), existing(role));
+      assumed.put(role, existing(role).id());
     }
     settings.set(ROLE, role, local);
     settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
@@ -157,8 +193,9 @@ public final class SessionUser {
     requireNoDefiner(SESSION);
     String user = value == null ? login : value;
     if (!user.equals(login)) {
-      var _ = existing(user);
+      long id = existing(user).id();
       Authorizer.checkSetSessionAuthorization(rightsOf(login));
+      assumed.put(user, id);
     }
     settings.set(ROLE, NONE, local);
     settings.set(SESSION, user, local);

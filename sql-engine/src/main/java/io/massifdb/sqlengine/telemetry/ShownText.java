@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.telemetry;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.lexer.Redaction;
+import io.massifdb.sqlfrontend.lexer.SecretWords;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -29,7 +30,7 @@ final class ShownText {
     if (outcome.isSyntaxError()) {
       return WITHHELD;
     }
-    if (!SECRET.matcher(head).find()) {
+    if (!SECRET.matcher(head).find() && !SecretWords.occurIn(sql)) {
       return head + cut;
     }
     if (!WELL_FORMED.contains(outcome.code().substring(0, 2))) {

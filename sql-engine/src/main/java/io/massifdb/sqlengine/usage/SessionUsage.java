@@ -13,6 +13,7 @@ import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.lexer.SecretWords;
 import io.massifdb.sqlfrontend.system.statistics.Counter;
 import io.massifdb.sqlfrontend.system.statistics.Counts;
 import java.util.List;
@@ -170,6 +171,7 @@ public final class SessionUsage {
     };
   }
 
+  @SuppressWarnings("ReferenceEquality") // comparing plans by value would walk them
   private void record(RunningStatement statement, @Nullable String error) {
     StatementEntry entry = last;
     if (entry == null || !statement.isRemainder() || !statement.sql().equals(lastSql)) {
@@ -179,7 +181,8 @@ public final class SessionUsage {
     }
     entry.ran(statement, error, spilledBytes, lastNanos, lastExecutionNanos);
     PhysicalPlan plan = statement.plan();
-    if (plan != null) {
+    // A plan shows its constants.
+    if (plan != null && plan != entry.plan() && !SecretWords.occurIn(statement.executed())) {
       node.statements.keep(entry, plan, statement.shape().length());
     }
     last = entry;

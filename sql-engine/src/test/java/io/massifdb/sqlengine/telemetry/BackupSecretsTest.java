@@ -59,9 +59,30 @@ class BackupSecretsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"CREATE TABLE backup (restore text DEFAULT 'a')", "SELECT 'a' AS backup FROM job"})
+      strings = {
+        "CREATE TABLE backup (restore text DEFAULT 'a')",
+        "SELECT 'a' AS backup FROM job",
+        "SELECT password FROM users WHERE photo = 's3://b/1.png'"
+      })
   void theWordsRemainNames(String sql) {
     assertThat(SqlParser.parse(sql)).hasSize(1);
     assertThat(Redaction.withoutSecrets(sql)).isEqualTo(sql);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DO $$ BEGIN BACKUP INTO '/b' WITH encryption_passphrase = 'hunter2'; END $$",
+        "DO $a$ BEGIN EXECUTE format('ALTER ROLE r PASSWORD %L', 'hunter2'); END $a$",
+        "SELECT 1; /* nightly */ BACKUP INTO 's3://key:hunter2@b'",
+        "CALL back_up('s3://b?AWS_SESSION_TOKEN=hunter2')",
+        "CREATE PROCEDURE p() LANGUAGE sql AS 'ALTER ROLE r PASSWORD ''hunter2'''",
+        "CREATE ROLE r PASSWORD /* new */ E'hunter2'",
+        "alter user r password $$hunter2$$",
+        "SELECT set_password('r', 'hunter2')"
+      })
+  void aSecretIsFoundAnywhereInAText(String sql) {
+    assertThat(Redaction.withoutSecrets(sql)).contains("'***'").doesNotContain("hunter2");
+    assertThat(ShownText.of(sql, new SqlStateCode("00000"))).doesNotContain("hunter2");
   }
 }

@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 public final class Redaction {
   private static final Pattern BACKUP_WORD =
       Pattern.compile("\\b(backups?|restore|schedule)\\b", Pattern.CASE_INSENSITIVE);
-  private static final Pattern BACKUP_SECRET =
-      Pattern.compile("passphrase|secret_access|s3://", Pattern.CASE_INSENSITIVE);
+
   private static final String NEAR = " at or near \"";
 
   private Redaction() {}
@@ -37,9 +36,11 @@ public final class Redaction {
     return Optional.of(text.toString());
   }
 
-  /// The text of one statement, [#redact]ed if it names the storage of backups, whose URI and
-  /// options may hold secrets. Any other text costs a look at its first word.
+  /// The text, [#redact]ed if it may hold a password or the secrets of a backup's storage.
   public static String withoutSecrets(String statement) {
+    if (SecretWords.occurIn(statement)) {
+      return redact(statement).orElse("");
+    }
     if (starts(statement, "backup") || starts(statement, "restore")) {
       return redact(statement).orElse("");
     }
@@ -54,10 +55,10 @@ public final class Redaction {
     return second || redacted.isEmpty() ? redacted : statement;
   }
 
-  /// A syntax error without the token that it quotes, if that may be a secret of a backup.
+  /// A syntax error without the token that it quotes, if that may be a secret.
   public static SqlException withoutSecrets(SqlException error, String sql) {
     int near = error.message().indexOf(NEAR);
-    return near >= 0 && BACKUP_SECRET.matcher(sql).find()
+    return near >= 0 && SecretWords.areNamedIn(sql)
         ? new SqlException(error.state(), error.message().substring(0, near))
             .withPosition(error.position())
         : error;

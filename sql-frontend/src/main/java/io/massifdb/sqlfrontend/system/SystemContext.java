@@ -6,7 +6,7 @@ import java.util.List;
 
 /// For whom a system table gives its rows.
 ///
-/// @param trusted whether the user may do everything though there is no role of his name
+/// @param rights what the current user may do today, also if the catalog is of the past
 /// @param searchPath the schemas of the session's search_path that exist, in order, without the
 ///   implicit pg_catalog
 public record SystemContext(
@@ -15,7 +15,7 @@ public record SystemContext(
     String currentUser,
     List<String> searchPath,
     SystemState state,
-    boolean trusted) {
+    Rights rights) {
   public SystemContext {
     searchPath = List.copyOf(searchPath);
   }
@@ -26,11 +26,12 @@ public record SystemContext(
       String currentUser,
       List<String> searchPath,
       SystemState state) {
-    this(catalog, databaseId, currentUser, searchPath, state, true);
-  }
-
-  /// What the current user may do.
-  public Rights rights() {
-    return Rights.of(catalog, currentUser, trusted);
+    this(
+        catalog,
+        databaseId,
+        currentUser,
+        searchPath,
+        state,
+        Rights.of(catalog, currentUser, false));
   }
 }

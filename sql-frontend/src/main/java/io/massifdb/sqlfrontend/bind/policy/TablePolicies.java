@@ -99,8 +99,8 @@ public final class TablePolicies {
     }
     Rights user = scope.binding().context().user();
     String owner = access.owner();
-    // Who owns a view without being a role came in where everybody is trusted.
-    Rights role = user == null || owner == null ? user : Rights.of(user.catalog(), owner, true);
+
+    Rights role = user == null || owner == null ? user : user.ofViewOwner(owner);
     boolean restricts = role != null && RowSecurity.restricts(today, role);
     scope.binding().user().note(new Access.OnPolicies(table.id(), table.name(), restricts));
     return role != null && restricts
@@ -116,9 +116,7 @@ public final class TablePolicies {
   /// A read of the past is bound under the catalog of its time, but today's rules hold for it.
   public static TableDescriptor today(TableDescriptor table, Binding binding) {
     Rights user = binding.context().user();
-    return user == null || user.catalog().version() <= binding.context().catalog().version()
-        ? table
-        : user.catalog().table(table.id()).orElse(table);
+    return user == null ? table : user.governing(table);
   }
 
   /// The rows of a scan that the policies of all these commands show.

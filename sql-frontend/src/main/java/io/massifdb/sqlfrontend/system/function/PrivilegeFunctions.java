@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.function;
 import static io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations.oid;
 import static io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations.text;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -83,12 +84,17 @@ final class PrivilegeFunctions {
   private Rights rightsOf(@Nullable Object nameOrOid) {
     String name =
         nameOrOid instanceof Long oid
-            ? database.catalog().role(oid).map(RoleDescriptor::name).orElse("")
+            ? today().role(oid).map(RoleDescriptor::name).orElse("")
             : String.valueOf(nameOrOid);
     if (name.equals("public")) {
-      return Rights.of(database.catalog(), name, false);
+      return database.context().rights().ofRole(name);
     }
-    return Rights.of(database.catalog(), role(name).name(), false);
+    return database.context().rights().ofRole(role(name).name());
+  }
+
+  /// Policies and views decide by these functions, so they answer for today in a read of the past.
+  private CatalogSnapshot today() {
+    return database.context().rights().catalog();
   }
 
   private static List<Asked> asked(String list) {
@@ -109,8 +115,7 @@ final class PrivilegeFunctions {
   }
 
   private RoleDescriptor role(String name) {
-    return database
-        .catalog()
+    return today()
         .role(name)
         .orElseThrow(() ->
             new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist"));
@@ -120,12 +125,12 @@ final class PrivilegeFunctions {
     Optional<RoleDescriptor> wanted;
     if (nameOrOid instanceof String name) {
       // Some of PostgreSQL's predefined roles are missing; a superuser has their rights anyway.
-      if (name.startsWith("pg_") && database.catalog().role(name).isEmpty()) {
+      if (name.startsWith("pg_") && today().role(name).isEmpty()) {
         return rights.isUnrestricted();
       }
       wanted = Optional.of(role(name));
     } else {
-      wanted = database.catalog().role(nameOrOid instanceof Long oid ? oid : 0);
+      wanted = today().role(nameOrOid instanceof Long oid ? oid : 0);
     }
     if (wanted.isEmpty()) {
       return rights.isUnrestricted();
@@ -145,11 +150,11 @@ final class PrivilegeFunctions {
           database
               .catalog()
               .schema(oid)
+              .map(rights::governing)
               .map(it -> may(rights, asked, rights.owner(it), it.privileges()))
               .orElse(asked.name().equals("usage") || rights.isUnrestricted());
       case "has_database_privilege" ->
-          database
-              .catalog()
+          today()
               .database(oid)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
               .orElse(false);
@@ -157,6 +162,7 @@ final class PrivilegeFunctions {
           database
               .catalog()
               .routine(oid)
+              .map(rights::governing)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
               .orElse(!asked.option() || rights.isUnrestricted());
       default -> !asked.option() || rights.isUnrestricted();
@@ -170,7 +176,7 @@ final class PrivilegeFunctions {
   }
 
   private boolean mayOnRelation(boolean anyColumn, Rights rights, long oid, Asked asked) {
-    return switch (database.catalog().relation(oid).orElse(null)) {
+    return switch (database.catalog().relation(oid).map(rights::governing).orElse(null)) {
       case TableDescriptor table ->
           (anyColumn && !asked.option())
               ? rights.mayOnAnyColumn(asked.name(), table)

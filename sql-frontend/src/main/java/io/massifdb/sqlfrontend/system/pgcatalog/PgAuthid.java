@@ -16,6 +16,8 @@ public final class PgAuthid extends ListedTable {
   static void requireSuperuser(String table, DatabaseView database) {
     boolean allowed =
         database
+            .context()
+            .rights()
             .catalog()
             .role(database.context().currentUser())
             .map(RoleDescriptor::superuser)

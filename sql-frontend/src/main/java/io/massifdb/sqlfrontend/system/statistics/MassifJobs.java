@@ -40,7 +40,7 @@ final class MassifJobs extends ListedTable {
     reporting.removeIf(it -> it.progress() == null);
     for (Job job : database.state().statistics().jobs()) {
       TableDescriptor table = database.catalog().table(job.tableId()).orElse(null);
-      boolean owns = rights.isUnrestricted() || (table != null && rights.owns(table.owner()));
+      boolean owns = rights.isUnrestricted() || (table != null && rights.ownsRelation(table));
       if (!owns && !rights.has(PredefinedRole.READ_ALL_STATS)) {
         continue;
       }

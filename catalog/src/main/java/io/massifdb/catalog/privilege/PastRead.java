@@ -1,0 +1,82 @@
+package io.massifdb.catalog.privilege;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import java.util.Objects;
+
+/// Relates the objects that a transaction sees in the past to the rules of today.
+///
+/// Nobody can revoke a privilege on a dropped object, or narrow the former definition of a view or
+/// a routine. So such an object is open only to its last owner.
+///
+/// @param reader today's rights of the session's role. A view or a SECURITY DEFINER routine does
+///   not replace it, because their owners have not chosen to read the past
+public record PastRead(Rights reader, Source source) {
+  /// The owner of a dropped object whose role was dropped too. No role can have this name.
+  private static final String NOBODY = "";
+
+  /// Reads the catalog's history.
+  public interface Source {
+    /// The catalog that the transaction sees.
+    CatalogSnapshot then();
+
+    /// A catalog that holds the last version of a relation which was dropped since.
+    CatalogSnapshot beforeDropOf(Relation relation);
+  }
+
+  private boolean hasCatalogChanged() {
+    return reader.catalog().version() > source.then().version();
+  }
+
+  /// The newest version of the relation, with its owner under today's name.
+  Relation newest(Relation relation) {
+    return hasCatalogChanged()
+        ? reader.catalog().relation(relation.id()).orElseGet(() -> dropped(relation))
+        : relation;
+  }
+
+  private Relation dropped(Relation relation) {
+    CatalogSnapshot last = reader.isUnrestricted() ? source.then() : source.beforeDropOf(relation);
+    Relation found = last.relation(relation.id()).orElse(relation);
+    RoleDescriptor owner = last.role(found.owner()).orElse(null);
+    return owner == null
+        ? found
+        : found.ownedBy(reader.catalog().role(owner.id()).map(RoleDescriptor::name).orElse(NOBODY));
+  }
+
+  /// Whether the relation is still what it was, or else the reader owns it.
+  boolean isOpen(Relation relation) {
+    if (reader.isUnrestricted() || !hasCatalogChanged()) {
+      return true;
+    }
+    Relation then = source.then().relation(relation.id()).orElse(relation);
+    return reader.catalog().relation(relation.id()).filter(it -> isSame(then, it)).isPresent()
+        || reader.owns(newest(relation).owner());
+  }
+
+  private static boolean isSame(Relation then, Relation now) {
+    if (then instanceof RoutineDescriptor old && now instanceof RoutineDescriptor routine) {
+      return old.body().source().equals(routine.body().source())
+          && Objects.equals(old.body().aggregate(), routine.body().aggregate())
+          && old.options().securityDefiner() == routine.options().securityDefiner()
+          && old.options().settings().equals(routine.options().settings());
+    }
+    return !(then instanceof TableDescriptor old && now instanceof TableDescriptor view)
+        || Objects.equals(old.viewSql(), view.viewSql());
+  }
+
+  /// A privilege that was granted after a column was dropped does not extend to that column.
+  boolean isOpen(TableDescriptor table, int columnId, Rights role) {
+    TableDescriptor now = (TableDescriptor) newest(table);
+    if (role.owns(now.owner())
+        || now.findColumn(columnId).filter(it -> it.state().isPublic()).isPresent()) {
+      return true;
+    }
+    CatalogSnapshot then = source.then();
+    return Rights.of(then, then.role(role.id()).map(RoleDescriptor::name).orElse(NOBODY), false)
+        .mayOnColumn("select", then.table(table.id()).orElse(table), columnId);
+  }
+}

@@ -1,0 +1,246 @@
+package io.massifdb.server.embedded;
+
+import static io.massifdb.server.embedded.TestCluster.rows;
+import static io.massifdb.server.embedded.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Rights where PostgreSQL gives no answer: reads of the past, missing roles, restores, secrets.
+class WhoseRightsTest {
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
+  private static final AtomicInteger NUMBERS = new AtomicInteger();
+
+  /// The name of this test's role and of its database.
+  private final String name = "r" + NUMBERS.incrementAndGet();
+
+  private Connection admin;
+  private Connection user;
+
+  @BeforeEach
+  void connect() throws SQLException {
+    try (Connection first = CLUSTER.connect(0)) {
+      run(first, "CREATE DATABASE " + name, "CREATE ROLE " + name + " LOGIN");
+    }
+    admin = CLUSTER.connect(0, "massif", name);
+    user = CLUSTER.connect(0, name, name);
+    administer(
+        "GRANT CREATE ON SCHEMA public TO PUBLIC",
+        "CREATE TABLE t (id int PRIMARY KEY, v text)",
+        "INSERT INTO t VALUES (1, 'a'), (2, 'b')");
+  }
+
+  @AfterEach
+  void close() throws SQLException {
+    user.close();
+    admin.close();
+  }
+
+  /// Runs statements in which `@` stands for the test's role.
+  private void administer(String... statements) throws SQLException {
+    for (String sql : statements) {
+      run(admin, sql.replace("@", name));
+    }
+  }
+
+  /// The clause that reads the present state later.
+  private String moment() throws Exception {
+    Thread.sleep(20);
+    String now = rows(admin, "SELECT clock_timestamp()").getFirst();
+    Thread.sleep(20);
+    return " AS OF SYSTEM TIME '" + now + "'";
+  }
+
+  private static void denied(Connection connection, String sql) {
+    assertThatThrownBy(() -> run(connection, sql), "%s", sql)
+        .hasFieldOrPropertyWithValue("SQLState", "42501");
+  }
+
+  @Test
+  void aDemotedSuperuserIsNoneInThePast() throws Exception {
+    administer("ALTER ROLE @ SUPERUSER", "ANALYZE t");
+    String then = moment();
+    assertThat(rows(user, "SELECT 1 FROM pg_authid" + then)).isNotEmpty();
+    administer("ALTER ROLE @ NOSUPERUSER");
+    denied(user, "SELECT 1 FROM pg_authid" + then);
+    denied(user, "SELECT 1 FROM pg_shadow" + then);
+    assertThat(rows(user, "SELECT 1 FROM pg_stats" + then)).isEmpty();
+    assertThat(
+            rows(user, "SELECT query FROM pg_stat_activity" + then + " WHERE usename = 'massif'"))
+        .containsOnly("<insufficient privilege>");
+    for (String sql :
+        List.of("SHOW SCHEDULES", "CHECKPOINT", "CHECK TABLE t", "LOCK t", "TABLE t")) {
+      run(user, "BEGIN" + then);
+      denied(user, sql);
+      run(user, "ROLLBACK");
+    }
+  }
+
+  @Test
+  void aDroppedTableIsOpenOnlyToItsLastOwner() throws Exception {
+    administer("GRANT SELECT ON t TO @");
+    run(user, "CREATE TABLE own AS SELECT 1", "CREATE TABLE taken AS SELECT 2");
+    String then = moment();
+    administer(
+        "REVOKE SELECT ON t FROM @; DROP TABLE t",
+        "ALTER TABLE taken OWNER TO massif",
+        "DROP TABLE own, taken");
+    denied(user, "SELECT * FROM t" + then);
+    denied(user, "SELECT * FROM taken" + then);
+    assertThat(rows(user, "SELECT * FROM own" + then)).containsExactly("1");
+    administer("DROP ROLE @");
+    denied(user, "SELECT * FROM own" + then);
+    administer("CREATE ROLE @", "SET ROLE @");
+    denied(admin, "SELECT * FROM own" + then);
+    administer("RESET ROLE");
+    assertThat(rows(admin, "SELECT * FROM own" + then)).containsExactly("1");
+  }
+
+  @Test
+  void formerDefinitionsLendNoRights() throws Exception {
+    String count =
+        "CREATE OR REPLACE FUNCTION %s() RETURNS bigint SECURITY DEFINER LANGUAGE sql AS 'SELECT"
+            + " count(*) FROM %s'";
+    administer(
+        "CREATE VIEW narrowed AS TABLE t",
+        "CREATE VIEW above AS TABLE narrowed",
+        "CREATE VIEW kept AS TABLE t",
+        "CREATE VIEW orphan AS TABLE t",
+        "CREATE FUNCTION shown(int) RETURNS boolean RETURN true",
+        "CREATE VIEW filtered AS SELECT * FROM t WHERE shown(id)",
+        count.formatted("replaced", "t"),
+        count.formatted("through", "narrowed"),
+        count.formatted("handed", "t"),
+        "CREATE ROLE leaver",
+        "ALTER VIEW orphan OWNER TO leaver",
+        "GRANT SELECT ON narrowed, above, kept, orphan, filtered TO @");
+    String then = moment();
+    assertThat(rows(user, "SELECT * FROM narrowed" + then)).hasSize(2);
+    administer(
+        "CREATE OR REPLACE VIEW narrowed AS SELECT * FROM t WHERE id = 1",
+        "CREATE OR REPLACE FUNCTION shown(int) RETURNS boolean RETURN false",
+        count.formatted("replaced", "t WHERE false"),
+        "ALTER FUNCTION handed OWNER TO @",
+        "DROP OWNED BY leaver",
+        "DROP ROLE leaver");
+    for (String from :
+        List.of("narrowed", "above", "orphan", "filtered", "replaced()", "through()", "handed()")) {
+      denied(user, "SELECT * FROM " + from + then);
+    }
+    assertThat(rows(user, "SELECT * FROM kept" + then)).hasSize(2);
+    assertThat(rows(admin, "SELECT * FROM narrowed" + then)).hasSize(2);
+  }
+
+  @Test
+  void membershipsColumnsAndSchemasAreTodays() throws Exception {
+    administer(
+        "CREATE ROLE staff ROLE @",
+        "GRANT SELECT ON t TO @",
+        "ALTER TABLE t ENABLE ROW LEVEL SECURITY",
+        "CREATE POLICY p ON t USING (pg_has_role(current_user, 'staff', 'member'))",
+        "CREATE TABLE cut AS TABLE t",
+        "CREATE TABLE moved AS TABLE t",
+        "GRANT SELECT ON moved TO @");
+    String then = moment();
+    assertThat(rows(user, "SELECT * FROM t" + then)).hasSize(2);
+    administer(
+        "REVOKE staff FROM @",
+        "ALTER TABLE cut DROP v",
+        "GRANT SELECT ON cut TO @",
+        "CREATE SCHEMA vault",
+        "ALTER TABLE moved SET SCHEMA vault");
+    assertThat(rows(user, "SELECT * FROM t" + then)).isEmpty();
+    assertThat(rows(user, "SELECT id FROM cut" + then)).hasSize(2);
+    denied(user, "SELECT v FROM cut" + then);
+    denied(user, "SELECT cut FROM cut" + then);
+    denied(user, "SELECT * FROM moved" + then);
+  }
+
+  @Test
+  void anOwnerWithoutARoleLendsOnlyItsOwnTables() throws SQLException {
+    try (Connection guest = CLUSTER.connect(0, "guest", name)) {
+      run(
+          guest,
+          "CREATE TABLE own AS TABLE t",
+          "CREATE VIEW of_own AS TABLE own",
+          "CREATE VIEW of_other AS TABLE t",
+          "GRANT SELECT ON of_own, of_other TO PUBLIC");
+      assertThat(rows(guest, "TABLE of_other")).hasSize(2);
+    }
+    assertThat(rows(user, "TABLE of_own")).hasSize(2);
+    denied(user, "TABLE of_other");
+  }
+
+  @Test
+  void anAssumedRoleIsNotItsLaterNamesake() throws SQLException {
+    administer("CREATE ROLE replaced ROLE @");
+    run(user, "SET ROLE replaced");
+    administer("DROP ROLE replaced");
+    denied(user, "TABLE t");
+    administer("CREATE ROLE replaced SUPERUSER");
+    denied(user, "TABLE t");
+    denied(user, "DROP TABLE t");
+    denied(user, "CHECKPOINT");
+    run(user, "RESET ROLE");
+    assertThat(rows(user, "SELECT current_user")).containsExactly(name);
+  }
+
+  /// PostgreSQL 15 runs most of these as the caller.
+  @Test
+  void validationRunsAsTheOwner() throws SQLException {
+    run(
+        user,
+        "CREATE FUNCTION mine(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS $$ BEGIN ASSERT"
+            + " current_user <> 'massif'; RETURN n; END $$",
+        "CREATE DOMAIN checked AS int DEFAULT mine(1) CHECK (mine(VALUE) > 0)",
+        "CREATE TABLE own (a int, g int GENERATED ALWAYS AS (mine(a)) STORED)",
+        "INSERT INTO own VALUES (1)",
+        "ALTER TABLE own ADD CONSTRAINT c CHECK (mine(a) > 0) NOT VALID",
+        "CREATE TABLE tree (id int, v text) PARTITION BY LIST (mine(id))",
+        "CREATE INDEX ON tree (mine(id))",
+        "CREATE TABLE by_domain (k checked) PARTITION BY LIST (k)");
+    administer(
+        "ALTER TABLE own VALIDATE CONSTRAINT c",
+        "ALTER TABLE own ADD n serial",
+        "ALTER TABLE own ADD d checked",
+        "ALTER TABLE own ADD e checked DEFAULT 2",
+        "ALTER TABLE own ADD PRIMARY KEY (a)",
+        "ALTER DOMAIN checked ADD CHECK (mine(VALUE) < 9)",
+        "ALTER TABLE tree ATTACH PARTITION t FOR VALUES IN (1, 2)",
+        "CREATE TABLE part PARTITION OF by_domain FOR VALUES IN (1)",
+        "CREATE INDEX ON own ((a::checked))",
+        "REINDEX TABLE t",
+        "ANALYZE");
+    assertThat(rows(admin, "CHECK TABLE own, tree")).isEmpty();
+    assertThat(rows(admin, "TABLE own")).containsExactly("1|1|1|1|2");
+  }
+
+  @Test
+  void monitorsSeeNoSecrets() throws SQLException {
+    administer("GRANT pg_monitor TO @");
+    assertThatThrownBy(() ->
+            administer(
+                "DO $$ BEGIN BACKUP INTO '/b' WITH encryption_passphrase = 'hunter2'; END $$"))
+        .hasMessageNotContaining("hunter2");
+    assertThat(rows(user, "SELECT query FROM pg_stat_activity")).contains("DO '***'");
+    assertThatThrownBy(() ->
+            administer(
+                "DO $$ BEGIN EXECUTE format('ALTER ROLE absent PASSWORD %L', 'hunter2'); END $$"))
+        .hasMessageNotContaining("hunter2");
+    administer(
+        "SELECT * FROM t WHERE v = 's3://b?AWS_SECRET_ACCESS_KEY=hunter2'",
+        "ALTER ROLE @ PASSWORD 'hunter2'");
+    for (String view :
+        List.of("pg_stat_activity", "pg_stat_statements", "massif_internal.massif_statements")) {
+      assertThat(rows(user, "TABLE " + view)).isNotEmpty().noneMatch(it -> it.contains("hunter2"));
+    }
+  }
+}
