@@ -1,6 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.expression.SqlException;
@@ -92,6 +93,11 @@ public interface DataAccess {
   /// Who is told what the operators read and write through this access.
   default TableUsage usage() {
     return TableUsage.NONE;
+  }
+
+  /// Where changes to published tables are recorded. An access that wraps another passes it on.
+  default Journal journal() {
+    return Journal.NONE;
   }
 
   /// Writes, whatever is there.

@@ -2,6 +2,7 @@ package io.massifdb.execution;
 
 import io.massifdb.execution.flow.FlowSet;
 import io.massifdb.execution.flow.Flows;
+import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlFailures;
 import io.massifdb.kvapi.Key;
@@ -35,8 +36,18 @@ public record TransactionAccess(
     boolean checksAtCommit,
     boolean guards,
     @Nullable Flows flows,
-    TableUsage usage)
+    TableUsage usage,
+    Journal journal)
     implements DataAccess {
+
+  public TransactionAccess(
+      Transaction transaction,
+      boolean checksAtCommit,
+      boolean guards,
+      @Nullable Flows flows,
+      TableUsage usage) {
+    this(transaction, checksAtCommit, guards, flows, usage, Journal.NONE);
+  }
 
   public TransactionAccess(
       Transaction transaction, boolean checksAtCommit, boolean guards, @Nullable Flows flows) {
@@ -151,7 +162,7 @@ public record TransactionAccess(
 
   @Override
   public DataAccess checkingAtOnce() {
-    return new TransactionAccess(transaction, false, guards, flows, usage);
+    return new TransactionAccess(transaction, false, guards, flows, usage, journal);
   }
 
   @Override

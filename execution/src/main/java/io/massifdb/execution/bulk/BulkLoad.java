@@ -3,8 +3,10 @@ package io.massifdb.execution.bulk;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -49,8 +51,17 @@ public final class BulkLoad implements DataAccess, AutoCloseable {
   }
 
   @Override
+  public Journal journal() {
+    return transaction.journal();
+  }
+
+  @Override
   public void put(Key key, byte[] value) {
-    add(new KeyValue(key, value), puts);
+    if (JournalKeys.contains(key)) {
+      transaction.put(key, value); // streams find it by the commit's timestamp
+    } else {
+      add(new KeyValue(key, value), puts);
+    }
   }
 
   /// A key that is taken is reported by an exception, here or in [#finish].

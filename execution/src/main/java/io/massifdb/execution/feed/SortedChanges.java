@@ -2,6 +2,7 @@ package io.massifdb.execution.feed;
 
 import io.massifdb.execution.bulk.EntrySorter;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
@@ -16,11 +17,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Orders changes by timestamp and key, on disk if they are many. All are added before the first is
- * read. Confined to one thread.
+ * Orders changes by timestamp and key, on disk if they are many. A transaction's journals come
+ * before its rows, in the order in which it wrote them. All are added before the first is read.
+ * Confined to one thread.
  *
  * <pre>
- * key:   timestamp (8), key
+ * key:   timestamp (8), position in the journals (8), key
  * value: writer (8), length of the value (4; -1: none), of the value before (4), both values
  * </pre>
  */
@@ -59,8 +61,12 @@ final class SortedChanges implements AutoCloseable {
     byte[] before = Objects.requireNonNullElse(change.before(), new byte[0]);
     sorter.add(
         new Key(
-            ByteBuffer.allocate(8 + change.key().length())
+            ByteBuffer.allocate(16 + change.key().length())
                 .putLong(change.at().value())
+                .putLong(
+                    JournalKeys.contains(change.key())
+                        ? JournalKeys.position(change.key())
+                        : Long.MAX_VALUE)
                 .put(change.key().bytes())
                 .array()),
         ByteBuffer.allocate(16 + value.length + before.length)
@@ -117,7 +123,7 @@ final class SortedChanges implements AutoCloseable {
     int valueLength = rest.getInt();
     int beforeLength = rest.getInt();
     return new Change(
-        new Key(Arrays.copyOfRange(key, 8, key.length)),
+        new Key(Arrays.copyOfRange(key, 16, key.length)),
         new Timestamp(ByteBuffer.wrap(key).getLong()),
         writer,
         take(rest, valueLength),

@@ -199,9 +199,38 @@ public final class Exclusion {
     return found[0];
   }
 
-  /// Goes through the entries and the spans of all rows side by side.
+  /// Whether the row has values under this constraint that its older version, if any, lacks.
+  boolean isNewTo(@Nullable Object @Nullable [] oldRow, @Nullable Object[] row) {
+    return index.includes(row)
+        && (oldRow == null || !index.includes(oldRow) || !layout.agree(oldRow, row));
+  }
+
+  /// Gives each row with the primary key of each row that excluded it when the statement began.
+  void findEarlierRivals(List<@Nullable Object[]> rows, BiConsumer<@Nullable Object[], Key> found) {
+    for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
+      forEachRival(
+          rows.subList(from, Math.min(rows.size(), from + Batch.CAPACITY)),
+          /* earlier= */ true,
+          (row, rival) -> {
+            if (conflict(row, rival)) {
+              found.accept(row, table.primary().key(rival));
+            }
+          });
+    }
+  }
+
   private void forEachRival(
       List<@Nullable Object[]> rows, BiConsumer<@Nullable Object[], @Nullable Object[]> pairs) {
+    forEachRival(rows, /* earlier= */ false, pairs);
+  }
+
+  /// Goes through the entries and the spans of all rows side by side.
+  ///
+  /// @param earlier whether to read the table without the running statement's writes
+  private void forEachRival(
+      List<@Nullable Object[]> rows,
+      boolean earlier,
+      BiConsumer<@Nullable Object[], @Nullable Object[]> pairs) {
     List<Probe> probes = new ArrayList<>();
     rows.forEach(row ->
         layout
@@ -213,12 +242,15 @@ public final class Exclusion {
     probes.sort(Comparator.comparing(probe -> probe.span().start()));
     Deque<Probe> ahead = new ArrayDeque<>(probes);
     List<Probe> open = new ArrayList<>();
+    KeySpans spans = KeySpans.union(Each.map(probes, Probe::span));
     try (DataAccess.Chunks chunks =
-        data.scanToCheck(KeySpans.union(Each.map(probes, Probe::span)))) {
+        earlier ? data.scan(spans, false, null, 0, Locking.NONE) : data.scanToCheck(spans)) {
       for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
         List<Key> keys = Each.map(chunk.pairs(), entry -> layout.rowKey(entry.key()));
         List<byte @Nullable []> stored =
-            keys.isEmpty() ? List.of() : data.check(keys, Locking.NONE);
+            keys.isEmpty()
+                ? List.of()
+                : earlier ? data.getAll(keys, Locking.NONE) : data.check(keys, Locking.NONE);
         for (int i = 0; i < keys.size(); i++) {
           context.checkCancelled();
           Key entry = chunk.pairs().get(i).key();

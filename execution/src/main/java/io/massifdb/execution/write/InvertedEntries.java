@@ -34,6 +34,11 @@ final class InvertedEntries {
     }
   }
 
+  /// The constraints that are checked at once.
+  List<Exclusion> exclusions() {
+    return exclusions;
+  }
+
   /// @param newRow null when the row is deleted
   void remove(@Nullable Object[] oldRow, @Nullable Object @Nullable [] newRow) {
     for (IndexLayout index : indexes) {

@@ -26,6 +26,7 @@ final class RowWriter {
   private final InvertedEntries inverted;
   private final DataAccess data;
   private final EvaluationContext context;
+  private final @Nullable RowJournal journal;
 
   /// Whether the rows are stored under numbers of [RowIdSource]. Nobody else has them, so that
   /// nothing is looked up: what a long COPY has read must be valid at its commit.
@@ -40,6 +41,7 @@ final class RowWriter {
     this.table = table;
     this.indexes = Each.filter(table.indexes(), index -> index.inverted() == null);
     this.inverted = new InvertedEntries(table, data, context);
+    this.journal = RowJournal.of(table, data, inverted.exclusions());
     this.data = data;
     this.context = context;
     this.numbered =
@@ -71,6 +73,13 @@ final class RowWriter {
       }
     }
     inverted.add(null, row);
+    record(null, row);
+  }
+
+  private void record(@Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
+    if (journal != null) {
+      journal.add(oldRow, newRow);
+    }
   }
 
   private void insert(IndexLayout index, @Nullable Object[] row) {
@@ -95,13 +104,16 @@ final class RowWriter {
         .toList();
   }
 
-  /// Writes what was collected.
+  /// Writes what was collected. Call it before a routine may write, or the journal loses its order.
   void flush() {
     flushRemovals();
     if (!pending.isEmpty()) {
       insertPending();
     }
     inverted.check();
+    if (journal != null) {
+      journal.flush();
+    }
   }
 
   private void insertPending() {
@@ -116,6 +128,7 @@ final class RowWriter {
   }
 
   void delete(@Nullable Object[] row) {
+    record(row, null);
     inverted.remove(row, null);
     for (IndexLayout index : indexes) {
       delete(index, row);
@@ -157,6 +170,7 @@ final class RowWriter {
   /// First half of an update: removes the entries whose key changes. The halves are apart so that a
   /// statement can move rows to keys that others of its rows leave.
   void removeOld(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    record(oldRow, newRow);
     inverted.remove(oldRow, newRow);
     for (IndexLayout index : indexes) {
       if (!index.state().isWritten()

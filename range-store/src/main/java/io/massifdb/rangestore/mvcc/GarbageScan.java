@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
@@ -11,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the versions of a span that nobody at or above the threshold can see: all below the newest
- * one at or below the threshold, and that one too when it is a deletion. A deletion comes after
- * everything beneath it, so that no part of the list, carried out in order, brings anything back.
- * Confined to one thread; close it.
+ * one at or below the threshold, and that one too when it is a deletion or in a journal. A deletion
+ * comes after everything beneath it, so that no part of the list, carried out in order, brings
+ * anything back. Confined to one thread; close it.
  */
 public final class GarbageScan implements AutoCloseable {
   private final AllVersions iterator;
@@ -74,7 +75,7 @@ public final class GarbageScan implements AutoCloseable {
       found.add(new Garbage(iterator.family(), encoded));
     } else if (!VersionKey.timestampOf(encoded).isAfter(threshold)) {
       shadowed = true;
-      if (Version.isDeletion(iterator.value())) {
+      if (Version.isDeletion(iterator.value()) || JournalKeys.contains(row)) {
         deletion = new Garbage(iterator.family(), encoded);
       }
     }

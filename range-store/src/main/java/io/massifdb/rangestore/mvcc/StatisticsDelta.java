@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RangeStatistics;
 import java.util.HashMap;
@@ -39,7 +40,7 @@ final class StatisticsDelta {
 
   private static long liveBytesOf(Key key, @Nullable Version newest) {
     byte[] value = newest == null ? null : newest.value();
-    return value == null ? 0 : RangeStatistics.bytesOf(key, value);
+    return value == null || JournalKeys.contains(key) ? 0 : RangeStatistics.bytesOf(key, value);
   }
 
   void foundNewest(Key key, @Nullable Version newest) {
@@ -53,7 +54,7 @@ final class StatisticsDelta {
   /** The key gets a new newest version. */
   void version(Key key, byte @Nullable [] value) {
     long bytes = RangeStatistics.bytesOf(key, value);
-    long live = value == null ? 0 : bytes;
+    long live = value == null || JournalKeys.contains(key) ? 0 : bytes;
     Long known = liveSizes.put(key, live);
     long before = known != null ? known : reader == null ? 0 : liveBytesOf(key, reader.newest(key));
     int keys = Long.signum(live) - Long.signum(before);

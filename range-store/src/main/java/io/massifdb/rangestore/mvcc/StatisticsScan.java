@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeStatistics;
@@ -79,7 +80,7 @@ public final class StatisticsScan implements AutoCloseable {
   private RangeStatistics version(Key row, byte[] encoded) {
     byte[] value = Version.valueOf(encoded);
     long bytes = RangeStatistics.bytesOf(row, value);
-    boolean live = value != null && !row.equals(lastVersioned);
+    boolean live = value != null && !row.equals(lastVersioned) && !JournalKeys.contains(row);
     lastVersioned = row;
     return live ? RangeStatistics.ofNewKeys(1, bytes) : RangeStatistics.ofDeadVersions(1, bytes);
   }

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer.routing;
 
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.txnlayer.DiskFullException;
@@ -54,7 +55,8 @@ public final class WriteGate {
 
   private @Nullable String refusal(Key key) {
     Closed now = closed;
-    if (now == null) {
+    // DELETE and TRUNCATE, which make room, write to the journal of a published table.
+    if (now == null || JournalKeys.contains(key)) {
       return null;
     }
     Map.Entry<Key, KeySpan> before = now.spans().floorEntry(key);
