@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.memory.MemoryPool;
@@ -335,7 +336,8 @@ public final class QueryHarness {
             false,
             null);
     data.beginStatement();
-    IndexBackfill.runAll(data, table, index, EvaluationContext.NONE);
+    IndexBackfill.runAll(
+        data, TableLayout.of(table.withIndex(index), ""), index.id(), EvaluationContext.NONE);
     catalog = catalog.with(table.withIndex(index).withVersion(table.version() + 1));
     return new Answer("CREATE INDEX", List.of(), List.of());
   }

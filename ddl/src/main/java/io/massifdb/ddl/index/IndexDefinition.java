@@ -74,7 +74,7 @@ public final class IndexDefinition {
     List<SqlType> types = new ArrayList<>();
     if (isHash(statement) && exclusion == null) {
       ExpressionColumns.Added shard =
-          ExpressionColumns.add(table, shard(table, statement), context);
+          ExpressionColumns.addForIndex(table, shard(table, statement), context);
       table = shard.table();
       change = shard.fill(change);
       keys.add(IndexColumn.ascending(shard.column().id()));
@@ -84,7 +84,7 @@ public final class IndexDefinition {
       ColumnDescriptor column;
       if (named == null) {
         ExpressionColumns.Added added =
-            ExpressionColumns.add(table, element.expression().sql(), context);
+            ExpressionColumns.addForIndex(table, element.expression().sql(), context);
         table = added.table();
         column = added.column();
         change = added.fill(change);
@@ -131,7 +131,7 @@ public final class IndexDefinition {
     int condition = 0;
     Statement.Expression where = statement.where();
     if (where != null) {
-      ExpressionColumns.Added added = ExpressionColumns.add(table, where.sql(), context);
+      ExpressionColumns.Added added = ExpressionColumns.addForIndex(table, where.sql(), context);
       if (added.column().type().kind() != TypeKind.BOOLEAN) {
         throw new SqlException(
             SqlState.DATATYPE_MISMATCH, "argument of WHERE must be type boolean");

@@ -13,8 +13,10 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -143,10 +145,16 @@ public final class Reindexing {
   }
 
   private void rebuild(TableDescriptor old, List<IndexDescriptor> indexes) {
-    TableDescriptor table = old.withVersion(old.version() + 1);
+    TableDescriptor table =
+        ExpressionColumns.madeVirtual(
+                old, column -> Each.any(indexes, it -> it.uses(column.id())), context)
+            .withVersion(old.version() + 1);
     for (IndexDescriptor index : indexes) {
       int id = table.nextIndexId();
-      table = table.withoutIndex(index.id()).withIndex(index.withId(id));
+      table =
+          table
+              .withoutIndex(index.id())
+              .withIndex(table.findIndex(index.id()).orElseThrow().withId(id));
       change =
           change
               .then(SchemaChange.of(change.catalog().with(table)))
@@ -155,11 +163,9 @@ public final class Reindexing {
         notice("rebuilding index \"" + index.name() + "\"");
       }
     }
-    // The rows store the values of index expressions and predicates: compute them again.
+    // Before format 7 the rows store the values of the expressions: compute them again.
     for (ColumnDescriptor column : table.publicColumns()) {
-      if (column.hidden()
-          && column.isGenerated()
-          && indexes.stream().anyMatch(index -> index.uses(column.id()))) {
+      if (column.isExpression() && indexes.stream().anyMatch(index -> index.uses(column.id()))) {
         change = change.with(new SchemaChange.NewDefault(table.id(), column.name(), ""));
       }
     }

@@ -147,7 +147,7 @@ public final class PartitionedTables {
       SqlIdentifier named = element.column();
       if (named == null) {
         ExpressionColumns.Added added =
-            ExpressionColumns.add(table, element.expression().sql(), context);
+            ExpressionColumns.addForPartitionKey(table, element.expression().sql(), context);
         table = added.table();
         key.add(added.column().id());
       } else {

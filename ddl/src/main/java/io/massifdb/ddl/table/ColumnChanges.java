@@ -263,13 +263,14 @@ public final class ColumnChanges {
     List<CheckConstraint> checks =
         result.checks().stream().filter(it -> !it.columnIds().contains(id)).toList();
     List<Trigger> triggers = Each.map(Dependents.triggersOf(result, id), Definition::trigger);
-    return result
-        .withTriggers(result.triggers().without(triggers::contains))
-        .withIndexes(indexes)
-        .withChecks(checks)
-        .withForeignKeys(
-            result.foreignKeys().stream().filter(it -> !it.columnIds().contains(id)).toList())
-        .withColumn(id, ColumnChanges::dropped);
+    result =
+        result
+            .withTriggers(result.triggers().without(triggers::contains))
+            .withIndexes(indexes)
+            .withChecks(checks)
+            .withForeignKeys(
+                result.foreignKeys().stream().filter(it -> !it.columnIds().contains(id)).toList());
+    return ExpressionColumns.without(result, column);
   }
 
   /**

@@ -147,13 +147,15 @@ final class ColumnTypeChange {
   }
 
   private static SchemaChange replaced(
-      TableDescriptor table, ColumnDescriptor column, AlterAction.SetType set, DdlContext context) {
+      TableDescriptor old, ColumnDescriptor column, AlterAction.SetType set, DdlContext context) {
+    TableDescriptor table =
+        ExpressionColumns.madeVirtual(old, it -> ColumnChanges.reads(it, column), context);
 
     boolean key = table.primary().columnIds().contains(column.id());
     Statement.Expression using = set.using();
     SchemaChange change =
         key
-            ? KeyChange.type(table, byName(table, column, context), column, set, context)
+            ? KeyChange.type(old, byName(table, column, context), column, set, context)
             : succeeded(byName(table, column, context), column, set.type(), context)
                 .with(
                     new SchemaChange.NewValue(
@@ -181,8 +183,12 @@ final class ColumnTypeChange {
       DdlContext context) {
 
     SqlType type = context.values().type(Objects.requireNonNull(expression.defaultSql()), table);
-    return rowsAreRewritten
-        ? store(table.withColumn(expression.id(), it -> it.withType(type)), context)
+    TableDescriptor retyped = table.withColumn(expression.id(), it -> it.withType(type));
+    if (rowsAreRewritten) {
+      return store(retyped, context);
+    }
+    return expression.isVirtual()
+        ? reindexed(retyped, expression.id(), expression.id(), context)
         : succeeded(table, expression, type, context)
             .with(new SchemaChange.NewDefault(table.id(), expression.name(), ""));
   }
@@ -195,23 +201,30 @@ final class ColumnTypeChange {
     int place = columns.indexOf(old);
     columns.set(place, ColumnChanges.dropped(old));
     columns.add(place, old.withId(newId).withType(type).withMissing(null));
+    return reindexed(
+        table
+            .withColumns(columns)
+            .withPrimary(table.primary().withColumnReplaced(old.id(), newId))
+            .withChecks(
+                table.checks().stream().map(check -> moved(check, old.id(), newId)).toList()),
+        old.id(),
+        newId,
+        context);
+  }
+
+  /** The indexes that use one column are built again over another, which may be the same. */
+  private static SchemaChange reindexed(
+      TableDescriptor table, int from, int to, DdlContext context) {
+    SqlType type = table.column(to).type();
     List<IndexDescriptor> indexes = new ArrayList<>();
     int nextIndexId = table.nextIndexId();
     for (IndexDescriptor index : table.indexes()) {
       indexes.add(
-          index.uses(old.id())
-              ? moved(IndexMethods.retyped(index, old.id(), type), nextIndexId++, old.id(), newId)
+          index.uses(from)
+              ? moved(IndexMethods.retyped(index, from, type), nextIndexId++, from, to)
               : index);
     }
-    SchemaChange change =
-        store(
-            table
-                .withColumns(columns)
-                .withPrimary(table.primary().withColumnReplaced(old.id(), newId))
-                .withIndexes(indexes)
-                .withChecks(
-                    table.checks().stream().map(check -> moved(check, old.id(), newId)).toList()),
-            context);
+    SchemaChange change = store(table.withIndexes(indexes), context);
     for (int id = table.nextIndexId(); id < nextIndexId; id++) {
       change = change.with(new SchemaChange.NewIndex(table.id(), id));
     }

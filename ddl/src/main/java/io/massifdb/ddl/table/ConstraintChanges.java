@@ -287,7 +287,8 @@ final class ConstraintChanges {
   private static SchemaChange dropKey(
       TableDescriptor table, IndexDescriptor index, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = withoutReferences(table, index, cascade, context.catalog());
-    return store(table.withoutIndex(index.id()), context.with(catalog));
+    return store(
+        ExpressionColumns.withoutUnused(table.withoutIndex(index.id())), context.with(catalog));
   }
 
   /**

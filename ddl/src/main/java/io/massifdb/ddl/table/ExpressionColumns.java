@@ -5,18 +5,21 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
- * Hidden generated columns: the value of an expression that an index has as its key, and the truth
- * of a partial index's predicate. Kept in the row, so that whoever changes the row knows the index
- * entry of what was there before.
+ * The hidden columns that stand for the expressions and predicates of indexes, and for expressions
+ * in partition keys. Those of indexes are virtual. Before format 7 they were stored in the rows,
+ * and they stay so until DDL builds an index on them again.
  */
 public final class ExpressionColumns {
   private ExpressionColumns() {}
 
-  /** {@code fresh}: not there before, so that rows must get their value. */
+  /** {@code fresh}: stored and not there before, so that rows must get their value. */
   public record Added(TableDescriptor table, ColumnDescriptor column, boolean fresh) {
     public SchemaChange fill(SchemaChange change) {
       return fresh
@@ -25,39 +28,86 @@ public final class ExpressionColumns {
     }
   }
 
-  public static Added add(TableDescriptor table, String sql, DdlContext context) {
+  public static Added addForIndex(TableDescriptor table, String sql, DdlContext context) {
+    return add(table, sql, mayBeVirtual(context), context);
+  }
+
+  public static Added addForPartitionKey(TableDescriptor table, String sql, DdlContext context) {
+    return add(table, sql, false, context);
+  }
+
+  private static Added add(TableDescriptor table, String sql, boolean virtual, DdlContext context) {
     String stored =
         context.deparser().stored(new Definition(table, Definition.Kind.INDEXED, 0, sql));
-    for (ColumnDescriptor column : table.columns()) {
-      if (column.hidden() && column.isGenerated() && stored.equals(column.defaultSql())) {
-        return new Added(table, column, false);
+    Predicate<ColumnDescriptor> same = it -> it.isExpression() && stored.equals(it.defaultSql());
+    TableDescriptor present = virtual ? madeVirtual(table, same, context) : table;
+    for (ColumnDescriptor column : present.columns()) {
+      if (same.test(column) && (virtual || !column.isVirtual())) {
+        return new Added(present, column, false);
       }
     }
-    int id = table.nextColumnId();
     ColumnDescriptor column =
-        ColumnDescriptor.of(
-                id,
-                "........expression." + id + "........",
-                context.values().type(sql, table).withoutTableNames(),
-                true)
-            .withDefault(sql)
-            .withFilling(ColumnDescriptor.Filling.GENERATED)
-            .withHidden(true);
+        next(table, context.values().type(sql, table).withoutTableNames(), virtual);
+    GeneratedColumnRules.check(column.withDefault(sql), table.columns());
+    return new Added(with(table, column.withDefault(stored)), column.withDefault(stored), !virtual);
+  }
+
+  private static boolean mayBeVirtual(DdlContext unused) {
+    return false;
+  }
+
+  private static ColumnDescriptor next(TableDescriptor table, SqlType type, boolean virtual) {
+    int id = virtual ? table.nextVirtualColumnId() : table.nextColumnId();
+    return ColumnDescriptor.of(id, "........expression." + id + "........", type, true)
+        .withFilling(
+            virtual ? ColumnDescriptor.Filling.VIRTUAL : ColumnDescriptor.Filling.GENERATED)
+        .withHidden(true);
+  }
+
+  private static TableDescriptor with(TableDescriptor table, ColumnDescriptor added) {
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
-    GeneratedColumnRules.check(column, columns);
-    columns.add(column.withDefault(stored));
-    return new Added(table.withColumns(columns), columns.getLast(), true);
+    columns.add(added);
+    return table.withColumns(columns);
+  }
+
+  /**
+   * Replaces stored expressions of indexes by virtual ones, if the format allows it. Rows and
+   * entries stay valid.
+   */
+  public static TableDescriptor madeVirtual(
+      TableDescriptor table, Predicate<ColumnDescriptor> which, DdlContext context) {
+    TableDescriptor result = table;
+    for (ColumnDescriptor old : table.publicColumns()) {
+      if (isOfIndex(old, table) && which.test(old) && mayBeVirtual(context)) {
+        ColumnDescriptor virtual = next(result, old.type(), true).withDefault(old.defaultSql());
+        result =
+            with(result, virtual)
+                .withIndexes(
+                    Each.map(result.indexes(), it -> it.withColumnReplaced(old.id(), virtual.id())))
+                .withColumn(old.id(), ColumnChanges::dropped);
+      }
+    }
+    return result;
+  }
+
+  private static boolean isOfIndex(ColumnDescriptor column, TableDescriptor table) {
+    return column.isExpression() && !table.partitioning().keyColumnIds().contains(column.id());
+  }
+
+  /** A virtual column leaves no trace, since it has no place in the rows. */
+  static TableDescriptor without(TableDescriptor table, ColumnDescriptor column) {
+    return column.isVirtual()
+        ? table.withColumns(Each.filter(table.columns(), it -> it.id() != column.id()))
+        : table.withColumn(column.id(), ColumnChanges::dropped);
   }
 
   /** An expression that no index needs any more must not fail a write. */
   public static TableDescriptor withoutUnused(TableDescriptor table) {
     TableDescriptor result = table;
     for (ColumnDescriptor column : table.columns()) {
-      if (column.hidden()
-          && column.isGenerated()
-          && !table.partitioning().keyColumnIds().contains(column.id())
+      if (isOfIndex(column, table)
           && table.allIndexes().stream().noneMatch(index -> index.uses(column.id()))) {
-        result = result.withColumn(column.id(), ColumnChanges::dropped);
+        result = without(result, column);
       }
     }
     return result;

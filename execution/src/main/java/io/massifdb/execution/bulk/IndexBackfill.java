@@ -1,12 +1,12 @@
 package io.massifdb.execution.bulk;
 
-import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.execution.write.Exclusion;
+import io.massifdb.execution.write.IndexValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Key;
@@ -32,11 +32,11 @@ public final class IndexBackfill {
   /// @return rows read
   /// @throws SqlException 23505 when rows collide in a unique index
   public static long runAll(
-      DataAccess data, TableDescriptor table, IndexDescriptor index, EvaluationContext context) {
-    KeySpan rest = TableLayout.of(table, "").primary().span();
+      DataAccess data, TableLayout table, int indexId, EvaluationContext context) {
+    KeySpan rest = table.primary().span();
     long rows = 0;
     while (rest != null) {
-      Progress progress = run(data, table, index, rest, context);
+      Progress progress = run(data, table, indexId, rest, context);
       rows += progress.rows();
       rest = progress.rest();
       context.checkCancelled();
@@ -61,13 +61,9 @@ public final class IndexBackfill {
   ///
   /// @param span part of the primary index; `TableLayout.of(...).primary().span()` to start with
   public static Progress run(
-      DataAccess data,
-      TableDescriptor table,
-      IndexDescriptor index,
-      KeySpan span,
-      EvaluationContext context) {
-    TableLayout layout = TableLayout.of(table.withIndex(index), "");
-    IndexLayout target = layout.index(index.id());
+      DataAccess data, TableLayout layout, int indexId, KeySpan span, EvaluationContext context) {
+    IndexLayout target = layout.index(indexId);
+    IndexValues values = new IndexValues(layout, List.of(target), context);
     List<KeyValue> unique = new ArrayList<>();
     Exclusion exclusion = target.excludes() ? new Exclusion(layout, target, data, context) : null;
     long rows = 0;
@@ -82,6 +78,7 @@ public final class IndexBackfill {
           }
           @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
           layout.primary().decode(pair.key().bytes(), value, row);
+          values.ofNew(row);
           if (target.mayConflict(row)) {
             unique.add(target.entry(row));
           } else {

@@ -1,12 +1,11 @@
 package io.massifdb.execution.bulk;
 
-import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.write.IndexValues;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
@@ -40,10 +39,9 @@ public final class IndexBuild implements AutoCloseable {
     void loaded(long entries);
   }
 
-  public IndexBuild(
-      TableDescriptor table, IndexDescriptor index, BulkServices services, Listener listener) {
-    this.table = TableLayout.of(table.withIndex(index), "");
-    this.index = this.table.index(index.id());
+  public IndexBuild(TableLayout table, int indexId, BulkServices services, Listener listener) {
+    this.table = table;
+    this.index = table.index(indexId);
     this.services = services;
     this.listener = listener;
     this.sorter = services.sorter(1);
@@ -54,6 +52,7 @@ public final class IndexBuild implements AutoCloseable {
     if (index.excludes()) {
       return false; // each row must be checked against the entries before it
     }
+    IndexValues values = new IndexValues(table, List.of(index), services.evaluation());
     long bytes = 0;
     KeySpans rows = KeySpans.of(table.primary().span());
     try (DataAccess.Chunks chunks = data.scan(rows, false, null, 0, Locking.NONE)) {
@@ -63,6 +62,7 @@ public final class IndexBuild implements AutoCloseable {
           byte[] value = Objects.requireNonNull(pair.value());
           bytes += pair.key().length() + value.length;
           @Nullable Object[] row = decode(table.primary(), pair);
+          values.ofNew(row);
           for (Key key : table.keys(index, row)) {
             sorter.add(key, index.value(row));
             entries++;

@@ -8,8 +8,10 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.sqlfrontend.bind.Binder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,9 +38,13 @@ public final class IndexedLayouts {
       Expression value =
           queries.translate(binder.generatedValue(table, column), ordinals).getFirst();
       boolean stored = !column.isVirtual();
+      // A rewrite hides the indexes while it fills the column.
+      boolean forAllRows =
+          stored
+              && (table.indexes().isEmpty() || !OlderNodes.know(FormatFeature.COMPUTED_INDEX_KEYS));
       expressions.add(
           new IndexExpression(
-              layout.ordinal(column.id()), value, stored, stored, isRepeatable(value)));
+              layout.ordinal(column.id()), value, stored, forAllRows, isRepeatable(value)));
     }
     return layout.with(layout.secondaries(), expressions);
   }

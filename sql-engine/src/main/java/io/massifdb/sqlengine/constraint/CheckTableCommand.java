@@ -166,8 +166,9 @@ public final class CheckTableCommand {
             services.spill(),
             context.evaluation(),
             session.interruption()::check);
+    TableLayout layout = services.planner().indexedLayout(table, transaction.catalog());
     // A query would fail on a row that cannot be decoded.
-    if (new IndexCheck(TableLayout.of(table, ""), context.data(), bulk, report).run()) {
+    if (new IndexCheck(layout, context.data(), bulk, report).run()) {
       new ConstraintCheck(table, transaction.catalog(), this::open, context.evaluation(), report)
           .run();
     }

@@ -80,11 +80,13 @@ public final class BulkLoads implements PrivateSpans {
   /** Builds an index that the running statement has created. False if the table is too small. */
   public boolean buildIndex(
       TableDescriptor table,
+      TableLayout layout,
       IndexDescriptor index,
       MemoryBudget memory,
       EvaluationContext evaluation) {
     IndexProgress progress = new IndexProgress(session.progress(), table, index);
-    try (IndexBuild build = new IndexBuild(table, index, services(memory, evaluation), progress)) {
+    try (IndexBuild build =
+        new IndexBuild(layout, index.id(), services(memory, evaluation), progress)) {
       boolean large = build.scan(new TransactionAccess(transaction.open(), false, true, null));
       if (large) {
         build.load(this);

@@ -280,9 +280,9 @@ public final class SessionPlans {
                     given,
                     variables);
     PlannedStatement plan =
-        services.settings().isActive(FormatFeature.APPLICATION_TYPES)
+        services.settings().isActive(FormatFeature.newest())
             ? planning.call()
-            : OlderNodes.during(planning);
+            : OlderNodes.during(services.settings()::isActive, planning);
     long spent = services.clock().monotonicNanos() - started;
     session.statement().planned(spent);
     session.usage().planned(key.sql(), spent);

@@ -152,7 +152,8 @@ public final class RestoreRunner implements JobRunner {
     for (TableDescriptor old : selection.storedTables()) {
       run.check();
       TableDescriptor table = restored.table(ids.id(old.id())).orElseThrow();
-      TableStatistics statistics = services.sampler().sample(table, run::check);
+      TableStatistics statistics =
+          services.sampler().sample(services.planner().indexedLayout(table, restored), run::check);
       if (statistics.rows() > 0) {
         sampled.put(table.id(), statistics);
       }

@@ -89,7 +89,8 @@ final class ColumnBackfill {
 
   private TableDescriptor table() {
     TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
-    return table.isMaterializedView() ? table.asTable() : table;
+    // An index on virtual columns either keeps its entries or is built afterwards.
+    return (table.isMaterializedView() ? table.asTable() : table).withoutVirtualColumns();
   }
 
   private void copy(RunAs role) {
@@ -154,6 +155,11 @@ final class ColumnBackfill {
       // No statement can name a hidden column, but every update of a row computes it.
       String other = plainColumn(table);
       assignments.add(other + " = " + other);
+    }
+    for (ColumnDescriptor column : table.visibleColumns()) {
+      if (!computed.contains(column.id())) {
+        table = table.withColumn(column.id(), RowRewrite::keepingValues);
+      }
     }
     CatalogSnapshot catalog = transaction.catalog();
     var _ =

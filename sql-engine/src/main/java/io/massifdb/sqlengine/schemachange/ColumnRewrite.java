@@ -27,6 +27,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
         catalog
             .table(values.getFirst().tableId())
             .orElseThrow()
+            .withoutVirtualColumns()
             .withChecks(List.of())
             .withTriggers(TableTriggers.NONE)
             .withForeignKeys(List.of());
@@ -36,7 +37,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
         both = both.withColumn(column.id(), it -> it.withNullable(true));
       }
       // Expressions of indexes mean the new columns; those that read one are computed afterwards.
-      if (column.hidden() && column.isGenerated()) {
+      if (column.isExpression()) {
         both =
             both.withColumn(
                 column.id(),

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.Names;
@@ -168,16 +169,19 @@ final class DdlRows {
       IndexDescriptor descriptor,
       boolean isEmpty,
       EvaluationContext evaluation) {
+    TableLayout layout = services.planner().indexedLayout(table, transaction.catalog());
     transaction.open().beginStatement();
     if (isEmpty
-        && executor.bulk().buildIndex(table, descriptor, executor.memoryBudget(), evaluation)) {
+        && executor
+            .bulk()
+            .buildIndex(table, layout, descriptor, executor.memoryBudget(), evaluation)) {
       return;
     }
     var _ =
         IndexBackfill.runAll(
             new TransactionAccess(transaction.open(), false, true, null),
-            table,
-            descriptor,
+            layout,
+            descriptor.id(),
             evaluation);
   }
 

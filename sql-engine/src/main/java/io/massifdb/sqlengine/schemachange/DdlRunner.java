@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -167,8 +166,8 @@ public final class DdlRunner {
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
     boolean alone = onlyStatement && !PartitionUpkeep.spansTree(before, change.catalog());
-    // A job has no session in which to call routines.
-    boolean inJob = alone && !indexesByRoutine(change);
+    // A job has no session in which to evaluate expressions.
+    boolean inJob = alone && !indexesExpressions(change);
     Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);
     CatalogSnapshot after = IndexStates.publicWhereOwn(change, own);
     List<SchemaWork> work = new ArrayList<>(work(change, own, sql));
@@ -210,12 +209,14 @@ public final class DdlRunner {
     for (TableDescriptor table : after.tablesChangedSince(before)) {
       List<ColumnDescriptor> old =
           before.table(table.id()).map(TableDescriptor::columns).orElse(List.of());
-      if (table.kind() == TableDescriptor.Kind.TABLE
+      if (!table.isView()
           && table.columns().stream().anyMatch(it -> it.isGenerated() && !old.contains(it))) {
         var _ =
             executor
                 .plans()
-                .under(after, "INSERT INTO " + Names.qualified(table, after) + " DEFAULT VALUES");
+                .under(
+                    table.isMaterializedView() ? after.with(table.asTable()) : after,
+                    "INSERT INTO " + Names.qualified(table, after) + " DEFAULT VALUES");
       }
     }
   }
@@ -233,14 +234,17 @@ public final class DdlRunner {
                 || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
   }
 
-  private static boolean indexesByRoutine(SchemaChange change) {
-    CatalogSnapshot catalog = change.catalog();
-    return change.newIndexes().stream()
-        .flatMap(index -> catalog.table(index.tableId()).stream())
-        .flatMap(table -> Definition.of(table).stream())
-        .filter(it -> it.kind() == Definition.Kind.INDEXED)
-        .flatMap(it -> it.references().stream())
-        .anyMatch(it -> catalog.routine(it.objectId()).isPresent());
+  private static boolean indexesExpressions(SchemaChange change) {
+    for (SchemaChange.NewIndex index : change.newIndexes()) {
+      TableDescriptor table = change.catalog().table(index.tableId()).orElseThrow();
+      if (table
+          .findIndex(index.indexId())
+          .filter(it -> !table.expressionsOf(it).isEmpty())
+          .isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** What is left for after the commit; a table that nobody else uses needs nothing more. */

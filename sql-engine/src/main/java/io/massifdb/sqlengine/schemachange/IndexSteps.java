@@ -255,7 +255,8 @@ final class IndexSteps {
       shown = listener;
       BulkServices bulk =
           new BulkServices(transactions, memory, services.spill(), evaluation, this::tick);
-      try (IndexBuild build = new IndexBuild(table, index, bulk, listener)) {
+      try (IndexBuild build =
+          new IndexBuild(TableLayout.of(table, ""), index.id(), bulk, listener)) {
         if (build.scan(new TransactionAccess(reader, false))) {
           build.loadBesideWriters(snapshot, row -> inChunks(KeySpan.of(row)));
         } else {
@@ -301,7 +302,12 @@ final class IndexSteps {
         return NOTHING_LEFT;
       }
       Progress done =
-          IndexBackfill.run(new TransactionAccess(own, false), table, index, from, evaluation);
+          IndexBackfill.run(
+              new TransactionAccess(own, false),
+              TableLayout.of(table, ""),
+              index.id(),
+              from,
+              evaluation);
       own.commit();
       return done;
     }

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
@@ -40,14 +39,21 @@ record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
     for (ColumnDescriptor column : written(table, old)) {
       String oldName = Names.quoted(old.column(column.id()).name());
       copy.set(column.name(), rewrite.values().getOrDefault(column.id(), oldName));
+      table = table.withColumn(column.id(), RowRewrite::keepingValues);
     }
     copy.run(role, before, old, after, table);
   }
 
-  /** The columns that both have and that are not computed. */
+  /** The column as one that a rewrite does not compute again: its function may have changed. */
+  static ColumnDescriptor keepingValues(ColumnDescriptor column) {
+    return column.isGenerated()
+        ? column.withFilling(ColumnDescriptor.Filling.DEFAULT).withDefault(null)
+        : column;
+  }
+
+  /** The columns that both have. */
   private static List<ColumnDescriptor> written(TableDescriptor to, TableDescriptor from) {
     return to.visibleColumns().stream()
-        .filter(column -> column.filling() != Filling.GENERATED)
         .filter(column -> from.findColumn(column.id()).isPresent())
         .toList();
   }

@@ -59,7 +59,13 @@ public final class AnalyzeCommand {
       transaction.touch(Set.of(table.id()), session.interruption()::check);
       services
           .statistics()
-          .put(table.id(), services.sampler().sample(table, session.interruption()::check));
+          .put(
+              table.id(),
+              services
+                  .sampler()
+                  .sample(
+                      services.planner().indexedLayout(table, transaction.catalog()),
+                      session.interruption()::check));
       analyzed.add(table.id());
     }
     services.usage().analyzed(analyzed, /* automatically= */ false);

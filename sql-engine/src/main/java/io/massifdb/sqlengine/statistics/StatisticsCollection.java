@@ -1,8 +1,10 @@
 package io.massifdb.sqlengine.statistics;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.usage.NodeUsage;
 import java.time.Duration;
@@ -22,6 +24,7 @@ public final class StatisticsCollection {
 
   private final StatisticsStore store;
   private final TableSampler sampler;
+  private final StatementPlanner planner;
   private final NodeUsage usage;
   private final CatalogStore catalog;
   private final Clock clock;
@@ -33,6 +36,7 @@ public final class StatisticsCollection {
   public StatisticsCollection(SqlServices services) {
     this.store = services.statistics();
     this.sampler = services.sampler();
+    this.planner = services.planner();
     this.usage = services.usage();
     this.catalog = services.catalog();
     this.clock = services.clock();
@@ -76,12 +80,13 @@ public final class StatisticsCollection {
   }
 
   private void collect(long tableId) {
-    var table = catalog.latest().table(tableId);
+    CatalogSnapshot latest = catalog.latest();
+    var table = latest.table(tableId);
     if (table.isEmpty() || closed) {
       store.forget(tableId);
       return;
     }
-    store.put(tableId, sampler.sample(table.get(), () -> {}));
+    store.put(tableId, sampler.sample(planner.indexedLayout(table.get(), latest), () -> {}));
     usage.analyzed(List.of(tableId), /* automatically= */ true);
   }
 }

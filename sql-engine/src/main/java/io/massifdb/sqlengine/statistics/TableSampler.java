@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.statistics;
 
-import io.massifdb.catalog.descriptor.SchemaState;
-import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
@@ -11,6 +10,8 @@ import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.execution.write.IndexValues;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -46,24 +47,40 @@ public final class TableSampler {
   }
 
   /**
+   * @param layout with the expressions of the indexes
    * @param cancelled throws when the reading is to end
    */
-  public TableStatistics sample(TableDescriptor table, Runnable cancelled) {
-    TableLayout layout = TableLayout.of(table, "");
+  public TableStatistics sample(TableLayout layout, Runnable cancelled) {
+    List<IndexLayout> computable =
+        Each.filter(layout.secondaries(), it -> isComputable(it, layout));
+    IndexValues values = new IndexValues(layout, computable, EvaluationContext.NONE);
     List<TableColumn> columns =
-        layout.columns().stream().filter(it -> it.state() == SchemaState.PUBLIC).toList();
+        Each.filter(
+            layout.columns(),
+            it ->
+                it.virtual()
+                    ? Each.any(computable, index -> index.dependsOn(layout.ordinal(it.id())))
+                    : it.state().isPublic());
+    List<TableColumn> stored = Each.filter(columns, it -> !it.virtual());
+    List<Integer> scanned = Each.map(stored, it -> layout.ordinal(it.id()));
+    List<Integer> sampled = Each.map(columns, it -> layout.ordinal(it.id()));
     List<SqlType> types = columns.stream().map(TableColumn::type).toList();
     StatisticsSample sample =
         new StatisticsSample(columns.stream().map(TableColumn::id).toList(), types, random);
     Transaction reader = transactions.begin(IsolationLevel.REPEATABLE_READ, true);
-    try (ResultCursor cursor = Executor.execute(scan(layout, columns), context(reader))) {
+    try (ResultCursor cursor = Executor.execute(scan(layout, stored), context(reader))) {
+      @Nullable Object[] tableRow = new @Nullable Object[layout.columns().size()];
       @Nullable Object[] row = new @Nullable Object[columns.size()];
       for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
         cancelled.run();
         for (int i = 0; i < batch.size(); i++) {
           if (sample.wants()) {
+            for (int c = 0; c < scanned.size(); c++) {
+              tableRow[scanned.get(c)] = batch.get(i, c);
+            }
+            values.ofStored(tableRow);
             for (int c = 0; c < row.length; c++) {
-              row[c] = batch.get(i, c);
+              row[c] = tableRow[sampled.get(c)];
             }
             sample.take(row);
           }
@@ -73,6 +90,12 @@ public final class TableSampler {
     } finally {
       reader.rollback();
     }
+  }
+
+  /** The sampler has no session, and the values of a partial index do not describe the table. */
+  private static boolean isComputable(IndexLayout index, TableLayout layout) {
+    return index.condition() < 0
+        && Each.all(layout.expressions(), it -> it.repeatable() || !index.dependsOn(it.ordinal()));
   }
 
   private static PhysicalPlan scan(TableLayout layout, List<TableColumn> columns) {
