@@ -2,12 +2,15 @@ package io.massifdb.ddl.restore;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.store.LargeObjectEntry;
+import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.KeyReader;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +52,9 @@ public final class EntryRewriter {
   private final boolean holdsRows;
   private final @Nullable Columns columns;
 
+  /// Gives the new value of an entry that has no such columns.
+  private final BiFunction<Key, byte[], byte[]> values;
+
   /**
    * @param changed by ordinal, what becomes of a value that is not NULL; null if it stays
    */
@@ -58,7 +65,12 @@ public final class EntryRewriter {
       boolean keepsOrder) {}
 
   private EntryRewriter(
-      byte[] oldPrefix, byte[] newPrefix, boolean holdsRows, @Nullable Columns columns) {
+      byte[] oldPrefix,
+      byte[] newPrefix,
+      boolean holdsRows,
+      @Nullable Columns columns,
+      BiFunction<Key, byte[], byte[]> values) {
+    this.values = values;
     this.oldPrefix = new Key(oldPrefix);
     this.newPrefix = new Key(newPrefix);
     this.holdsRows = holdsRows;
@@ -84,11 +96,23 @@ public final class EntryRewriter {
   }
 
   private static EntryRewriter ofLargeObjects(long databaseId, IdMap ids) {
+    KeySpan entries = LargeObjectKeys.entries(databaseId);
     return new EntryRewriter(
         KeyCodec.tablePrefix(databaseId),
         KeyCodec.tablePrefix(ids.storageId(databaseId)),
         false,
-        null);
+        null,
+        (key, value) -> entries.contains(key) ? withNewOwner(value, ids) : value);
+  }
+
+  private static byte[] withNewOwner(byte[] stored, IdMap ids) {
+    LargeObjectEntry entry = LargeObjectEntry.decode(stored);
+    long old = entry.ownerId();
+    if (old < SystemSchemas.FIRST_USER_OID && !ids.exists(old)) {
+      return stored;
+    }
+    // The id of a missing role may be that of another role here.
+    return entry.withOwner(ids.exists(old) || ids.isRenumbered(old) ? ids.id(old) : 0).encode();
   }
 
   private static List<EntryRewriter> ofTable(TableDescriptor table, IdMap ids) {
@@ -117,7 +141,8 @@ public final class EntryRewriter {
               KeyCodec.indexPrefix(table.id(), index.indexId()),
               KeyCodec.indexPrefix(ids.storageId(table.id()), index.indexId()),
               index.primary(),
-              inKey || inValue ? new Columns(index, changed, inValue, keepsOrder) : null));
+              inKey || inValue ? new Columns(index, changed, inValue, keepsOrder) : null,
+              (_, value) -> value));
     }
     return rewriters;
   }
@@ -157,7 +182,7 @@ public final class EntryRewriter {
   public void rewrite(Key key, byte[] value, SortedEntries.Visitor into) {
     Columns changing = columns;
     if (changing == null) {
-      into.visit(moved(key), value);
+      into.visit(moved(key), values.apply(key, value));
     } else if (!changing.inValue() && changing.layout().suffixColumns().isEmpty()) {
       into.visit(moved(withKeyColumnsChanged(key, changing)), value);
     } else {

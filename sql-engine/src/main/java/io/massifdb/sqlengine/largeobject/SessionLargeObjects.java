@@ -1,29 +1,27 @@
 package io.massifdb.sqlengine.largeobject;
 
-import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.system.LargeObjects;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.session.SessionUser;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.system.SystemState;
-import io.massifdb.txnlayer.ScanChunk;
-import io.massifdb.txnlayer.ScanCursor;
-import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +35,7 @@ public final class SessionLargeObjects implements LargeObjects {
   private final SessionTransaction current;
   private final SessionUser user;
   private final long databaseId;
-  private final LongSupplier newId;
+  private final SqlServices services;
   private final Map<Long, Descriptor> descriptors = new TreeMap<>();
 
   /** The transaction whose descriptors they are. */
@@ -55,19 +53,20 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   public SessionLargeObjects(
-      SessionTransaction current, SessionUser user, long databaseId, LongSupplier newId) {
+      SessionTransaction current, SessionUser user, long databaseId, SqlServices services) {
     this.current = current;
     this.user = user;
     this.databaseId = databaseId;
-    this.newId = newId;
+    this.services = services;
   }
 
   @Override
   public long create(long oid) {
-    long chosen = oid == 0 ? newId.getAsLong() : oid;
+    user.requireRole(current.catalog());
+    long chosen = oid == 0 ? services.catalog().newId() : oid;
     // A user or a restore may have taken numbers that this node still has in stock.
     while (oid == 0 && entry(chosen) != null) {
-      chosen = newId.getAsLong();
+      chosen = services.catalog().newId();
     }
     if (oid != 0 && entry(chosen) != null) {
       throw new SqlException(
@@ -83,12 +82,7 @@ public final class SessionLargeObjects implements LargeObjects {
 
   @Override
   public void remove(long oid) {
-    long length = existing(oid);
-    Transaction open = current.open();
-    for (long page = 0; page * PAGE_BYTES < length; page++) {
-      open.delete(LargeObjectKeys.page(databaseId, oid, page), open.readTimestamp());
-    }
-    open.delete(LargeObjectKeys.entry(databaseId, oid), open.readTimestamp());
+    new StoredLargeObjects(current.open(), databaseId).remove(oid, existing(oid));
     descriptors.values().removeIf(descriptor -> descriptor.oid == oid);
   }
 
@@ -237,29 +231,24 @@ public final class SessionLargeObjects implements LargeObjects {
     }
   }
 
-  public void changeOwner(long oid, String owner, CatalogSnapshot catalog) {
-    if (catalog.role(owner).isEmpty()) {
-      throw new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + owner + "\" does not exist");
-    }
+  public void changeOwner(long oid, String owner) {
+
     Authorizer.checkNewOwner(user.rights(), owner);
     long length = existing(oid);
-    put(LargeObjectKeys.entry(databaseId, oid), new LargeObjectEntry(length, owner).encode());
+    put(LargeObjectKeys.entry(databaseId, oid), owned(length, owner).encode());
+  }
+
+  private LargeObjectEntry owned(long length, String owner) {
+    return LargeObjectEntry.of(
+        length, owner, current.catalog(), services.settings().isActive(FormatFeature.OWNERS_BY_ID));
   }
 
   /** All of the database, in the order of their numbers. */
   public List<SystemState.LargeObject> all() {
     List<SystemState.LargeObject> found = new ArrayList<>();
-    KeySpan span = LargeObjectKeys.entries(databaseId);
-    try (ScanCursor cursor = current.open().scan(ScanSpec.all(span))) {
-      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
-        if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs)) {
-          pairs.forEach(pair ->
-              found.add(
-                  new SystemState.LargeObject(
-                      LargeObjectKeys.oid(pair.key()), LargeObjectEntry.of(pair).owner())));
-        }
-      }
-    }
+    new StoredLargeObjects(current.open(), databaseId)
+        .forEach((oid, entry) ->
+            found.add(new SystemState.LargeObject(oid, entry.owner(current.catalog()))));
     return found;
   }
 
@@ -292,8 +281,25 @@ public final class SessionLargeObjects implements LargeObjects {
     if (entry == null) {
       throw new SqlException(SqlState.UNDEFINED_OBJECT, "large object " + oid + " does not exist");
     }
-    Authorizer.checkLargeObject(user.rights(), oid, entry.owner());
+    Rights rights = user.rights();
+    if (!current.readsPast()) {
+      Authorizer.checkLargeObject(rights, oid, entry.owner(rights.catalog()));
+    } else if (!rights.isUnrestricted()) {
+      requireOwnerThenAndNow(oid, entry, rights);
+    }
     return entry.length();
+  }
+
+  /// Today's owner alone is not enough, because any role can take the oid of a removed object.
+  private void requireOwnerThenAndNow(long oid, LargeObjectEntry then, Rights rights) {
+    LargeObjectEntry byId =
+        LargeObjectEntry.of(0, then.owner(current.catalog()), current.catalog(), true);
+    Authorizer.checkLargeObject(rights, oid, byId.owner(rights.catalog()));
+    services
+        .history()
+        .lastWrite(LargeObjectKeys.entry(databaseId, oid), current.open().readTimestamp())
+        .map(change -> LargeObjectEntry.decode(Objects.requireNonNull(change.value())))
+        .ifPresent(last -> Authorizer.checkLargeObject(rights, oid, last.owner(rights.catalog())));
   }
 
   private @Nullable LargeObjectEntry entry(long oid) {
@@ -303,8 +309,9 @@ public final class SessionLargeObjects implements LargeObjects {
 
   private void setLength(long oid, long length) {
     LargeObjectEntry present = entry(oid);
-    String owner = present == null ? user.current() : present.owner();
-    put(LargeObjectKeys.entry(databaseId, oid), new LargeObjectEntry(length, owner).encode());
+    LargeObjectEntry entry =
+        present == null ? owned(length, user.current()) : present.withLength(length);
+    put(LargeObjectKeys.entry(databaseId, oid), entry.encode());
   }
 
   private void put(Key key, byte[] value) {

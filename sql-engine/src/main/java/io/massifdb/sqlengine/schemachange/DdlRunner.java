@@ -21,6 +21,7 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.largeobject.LargeObjectOwners;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.ReplicationDdl;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -141,6 +142,7 @@ public final class DdlRunner {
             change, services.settings().isActive(DescriptorFormatCodec.NEWEST), context);
     change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
+    new LargeObjectOwners(services, transaction).follow(statement, context, change.catalog());
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
     } else if (statement instanceof Statement.Alter alter

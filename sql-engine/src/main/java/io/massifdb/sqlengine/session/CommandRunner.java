@@ -127,7 +127,7 @@ final class CommandRunner {
       case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
         transaction.ensure();
         transaction.open().beginStatement();
-        resources.largeObjects().changeOwner(oid, owner.getSimple(), transaction.catalog());
+        resources.largeObjects().changeOwner(oid, contexts.current().roleName(owner));
         writer.commandComplete("ALTER LARGE OBJECT");
       }
       case Statement.Listen(String channel) -> {

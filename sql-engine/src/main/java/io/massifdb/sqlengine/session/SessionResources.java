@@ -82,8 +82,7 @@ public final class SessionResources {
             user::rights,
             session.searchPath()::temporarySchema);
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
-    this.largeObjects =
-        new SessionLargeObjects(transaction, user, databaseId, services.catalog()::newId);
+    this.largeObjects = new SessionLargeObjects(transaction, user, databaseId, services);
     SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
     transaction.shown().activity().atRest(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);
