@@ -71,7 +71,12 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     }
     switch (descriptor) {
       case null -> {}
-      case ClusterDescriptor _, RoutineDescriptor _ -> {}
+      case ClusterDescriptor _ -> {}
+      case RoutineDescriptor it -> {
+        if (it.body().keepsSearchPath()) {
+          keys.add(new LookupKey(Kind.UNRESOLVED, it.databaseId()));
+        }
+      }
       case DatabaseDescriptor it -> keys.add(new LookupKey(Kind.DATABASE_NAME, 0, it.name()));
       case RoleDescriptor it -> keys.add(new LookupKey(Kind.ROLE_NAME, 0, it.name()));
       case SchemaDescriptor it ->

@@ -17,6 +17,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.system.SystemTables;
@@ -57,6 +58,9 @@ public record DdlContext(
 
     /** Binds and prints definitions as the session would under this catalog. */
     Deparser deparser(CatalogSnapshot catalog);
+
+    /** Whether the cluster may store the feature. */
+    boolean isActive(FormatFeature feature);
   }
 
   public DdlContext with(CatalogSnapshot changed) {

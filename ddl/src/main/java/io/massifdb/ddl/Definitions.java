@@ -5,9 +5,11 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.type.TypeUses;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.deparse.Style;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -67,10 +69,11 @@ public final class Definitions {
       String text = column.defaultSql();
       if (!column.isGenerated()
           && text != null
-          && text.startsWith("NULL::")
+          && StoredText.isResolved(text)
           && column.type().equals(column.type().withoutModifiers())
           && SqlParser.parseExpression(text).node() instanceof Expr.Cast cast
-          && cast.operand() instanceof Expr.Literal) {
+          && cast.operand() instanceof Expr.Literal literal
+          && literal.kind() == Expr.Literal.Kind.NULL) {
         result = result.withColumn(column.id(), it -> it.withDefault(null));
       }
     }
@@ -87,9 +90,26 @@ public final class Definitions {
     CatalogSnapshot catalog = context.catalog();
     for (Relation found : context.catalog().unresolved(context.databaseId())) {
       Relation owner = catalog.relation(found.id()).orElseThrow();
-      catalog = rewritten(owner, context.deparser()::migrated, catalog);
+      if (owner instanceof RoutineDescriptor routine) {
+        catalog = withResolvedBody(routine, context.with(catalog));
+      } else {
+        catalog = rewritten(owner, context.deparser()::migrated, catalog);
+      }
     }
     return catalog;
+  }
+
+  private static CatalogSnapshot withResolvedBody(RoutineDescriptor routine, DdlContext context) {
+    if (!context.values().isActive(FormatFeature.RESOLVED_BODIES)) {
+      return context.catalog();
+    }
+    String text = context.deparser().migrated(Definition.bodyOf(routine));
+    return StoredText.isResolved(text)
+        ? context
+            .catalog()
+            .with(
+                routine.withBody(routine.body().resolved(text)).withVersion(routine.version() + 1))
+        : context.catalog();
   }
 
   /** After a sequence got another id. */

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -55,6 +56,11 @@ class ReplacedViewTest {
 
   /** A view has no values to compute. */
   private static final class NoValues implements DdlContext.ValueReader {
+    @Override
+    public boolean isActive(FormatFeature feature) {
+      return true;
+    }
+
     @Override
     public @Nullable String text(String sql, SqlType type) {
       throw new AssertionError(sql);

@@ -41,8 +41,8 @@ public enum FormatFeature {
   ORDERED_CHANGES(7),
   /// Rows do not store the values of index expressions.
   COMPUTED_INDEX_KEYS(7),
-  /// Definitions store all their dependencies.
-  RECORDED_DEPENDENCIES(7),
+  /// BEGIN ATOMIC bodies that change rows or have several statements refer to objects by id.
+  RESOLVED_BODIES(7),
 
   /// A backup schedule stores the tables that it names without their partitions.
   SCHEDULES_FOLLOW_PARTITIONS(7),

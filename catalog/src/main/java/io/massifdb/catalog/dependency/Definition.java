@@ -148,7 +148,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
         : null;
   }
 
-  /// Of a routine whose standard body is one query or expression.
+  /// The standard body of a routine.
   public static Definition bodyOf(RoutineDescriptor routine) {
     return new Definition(routine, Kind.QUERY, 0, routine.body().source());
   }

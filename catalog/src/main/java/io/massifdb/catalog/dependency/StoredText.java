@@ -26,6 +26,7 @@ public final class StoredText {
   private static final char RELATION = 'r';
   private static final char OID = 's';
   private static final char COLUMN = 'c';
+  private static final char CONSTRAINT = 'k';
 
   /// What a text depends on.
   ///
@@ -68,6 +69,16 @@ public final class StoredText {
   /// The name of a column of a relation in FROM.
   public static String column(long tableId, int columnId) {
     return "" + MARK + COLUMN + tableId + "_" + columnId;
+  }
+
+  /// The name of a constraint that has an index with this oid.
+  public static String constraint(long oid) {
+    return "" + MARK + CONSTRAINT + oid;
+  }
+
+  /// The oid of the constraint that a name refers to; else 0.
+  public static long constraintOid(String name) {
+    return is(name, CONSTRAINT) ? Long.parseLong(name.substring(2)) : 0;
   }
 
   /// The name of a relation in FROM to which its author gave no alias.

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What a routine does.
 ///
-/// @param source of a standard body its statements, without BEGIN ATOMIC and END. One query or
-///   expression has the stored form of a view's query; all else is as it was written
+/// @param source of a standard body its statements, without BEGIN ATOMIC and END. It has the stored
+///   form of a view's query, but format 6 has that only for a single query or expression
 /// @param searchPath under which a standard body that is kept as written is always bound
 /// @param references the ids of what such a body names
 /// @param aggregate null unless the routine is one

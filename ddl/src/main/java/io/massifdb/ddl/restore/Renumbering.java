@@ -68,6 +68,10 @@ final class Renumbering {
     return StoredText.replace(
         stored,
         reference -> {
+          long constraint = StoredText.constraintOid(reference);
+          if (constraint != 0) {
+            return StoredText.constraint(ids.applyAsLong(constraint));
+          }
           long object = StoredText.objectId(reference);
           if (object != 0) {
             long id = ids.applyAsLong(object);

@@ -18,6 +18,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.SqlBodies;
 import io.massifdb.sqlfrontend.deparse.Deparser;
@@ -78,14 +79,17 @@ final class RoutineDefinition {
         Definition.rewritten(
             routine, it -> it.kind() == Definition.Kind.ROUTINE ? it.text() : deparser.stored(it));
     return store(
-        withResolvedBody((RoutineDescriptor) resolved, deparser), create.orReplace(), context);
+        withResolvedBody((RoutineDescriptor) resolved, context), create.orReplace(), context);
   }
 
   /// A body that the deparser cannot print stays as it is, and so does a faulty one: the session's
   /// check tells what is wrong with that.
-  private static RoutineDescriptor withResolvedBody(RoutineDescriptor routine, Deparser deparser) {
+  private static RoutineDescriptor withResolvedBody(RoutineDescriptor routine, DdlContext context) {
+    Deparser deparser = context.deparser();
     try {
-      return SqlBodies.isOneQuery(routine.body())
+      return routine.body().isStandard()
+              && (SqlBodies.isOneQuery(routine.body())
+                  || context.values().isActive(FormatFeature.RESOLVED_BODIES))
           ? routine.withBody(routine.body().resolved(deparser.stored(Definition.bodyOf(routine))))
           : routine;
     } catch (SqlException _) {

@@ -12,7 +12,12 @@ import io.massifdb.ddl.Definitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.UserType;
+import io.massifdb.sqlfrontend.deparse.DefinitionTree;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.List;
+import java.util.Objects;
 
 /// Definitions that write values of a table's row type, as `'(1,a)'::item` or `ROW(1, 'a')::item`.
 /// Such a value knows its fields by place, so a change of the table's columns concerns it.
@@ -25,7 +30,11 @@ final class RowConstants {
   static CatalogSnapshot widened(TableDescriptor table, CatalogSnapshot after, DdlContext context) {
     for (Definition reader : readers(table, context)) {
       // The names of the columns behind the function's would shift.
-      if (reader.text().contains(" WITH ORDINALITY") || reader.text().contains("ROWS FROM(")) {
+      if (DefinitionTree.any(
+          reader,
+          node ->
+              node instanceof FromItem.Functions it
+                  && (it.ordinality() || it.calls().size() > 1))) {
         throw readThroughFunction("add a column to", table, reader);
       }
     }
@@ -80,10 +89,23 @@ final class RowConstants {
   }
 
   private static List<Definition> users(TableDescriptor table, DdlContext context) {
-    String cast = "::" + StoredText.relation(table.id());
+
     return context.catalog().dependents(table.id()).stream()
-        .filter(it -> it.text().contains("'" + cast) || it.text().contains(")" + cast))
+        .filter(it ->
+            DefinitionTree.any(
+                it, node -> node instanceof Expr.Cast cast && makesRowOf(table, cast)))
         .toList();
+  }
+
+  private static boolean makesRowOf(TableDescriptor table, Expr.Cast cast) {
+    SqlType named = Objects.requireNonNullElse(cast.type().element(), cast.type());
+    return named.user() instanceof UserType.Name name
+        && StoredText.objectId(name.parts().getLast()) == table.id()
+        && switch (cast.operand()) {
+          case Expr.Literal it -> it.kind() == Expr.Literal.Kind.STRING;
+          case Expr.ColumnRef _, Expr.Star _, Expr.Parameter _, Expr.ArrayOf _ -> false;
+          default -> true;
+        };
   }
 
   private static SqlType replaced(SqlType type, SqlType row) {

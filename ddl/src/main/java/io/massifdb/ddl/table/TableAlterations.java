@@ -18,7 +18,6 @@ import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.Databases;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Definitions;
-import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.partition.PartitionAlterations;
@@ -265,8 +264,10 @@ public final class TableAlterations {
     if (!views.isEmpty() && !drop.cascade()) {
       throw Dependents.refusal(object, Dependents.lines(views, object));
     }
-    for (Definition view : views) {
-      catalog = Dependencies.withoutRelation(view.owner(), true, context.with(catalog));
+    // Removing one definition may remove or renumber others.
+    while (!views.isEmpty()) {
+      catalog = Dependents.without(views.getFirst(), context.with(catalog));
+      views = Dependents.brokenBy(catalog, table.id(), context);
     }
     return change.then(SchemaChange.of(catalog));
   }

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.routine;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DefaultSetting;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.CatalogRoutines;
@@ -25,6 +26,7 @@ import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.bind.SqlBodies;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -236,6 +238,21 @@ public final class SessionRoutines implements RoutinePort {
         : settings;
   }
 
+  /// A standard body that is kept as written cannot follow a rename, and must not act on the table
+  /// that has the name now.
+  void requireOwnTables(RoutineDescriptor routine, List<List<String>> names) {
+    Relation other =
+        SqlBodies.replacedTable(routine, names, transaction.catalog(), session.searchPath().all());
+    if (other != null) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "\"%s\" is not the relation that %s was created with"
+              .formatted(other.name(), routine.signature()),
+          null,
+          "Define the routine again with CREATE OR REPLACE.");
+    }
+  }
+
   /// Checks a SET clause.
   ///
   /// @param values none for FROM CURRENT
@@ -256,7 +273,7 @@ public final class SessionRoutines implements RoutinePort {
     CatalogSnapshot result = after;
     for (DescriptorChange change : after.changesSince(before)) {
       if (change.after() instanceof RoutineDescriptor routine
-          && (routine.body().isStandard()
+          && (routine.body().keepsSearchPath()
               || session.settings().get("check_function_bodies").equals("on"))) {
         Language language = language(routine);
         RoutineBody body =

@@ -37,6 +37,9 @@ final class SqlRoutine implements CompiledRoutine {
   private final List<ParsedStatement> parsed;
   private final List<NestedStatement> statements;
 
+  /// Empty unless the body is a standard one that is kept as written.
+  private final List<List<String>> tableNames;
+
   /// A body depends on what it names, not on what the functions that it calls do.
   private record AsWritten(Variables names) implements Variables {
     @Override
@@ -59,6 +62,7 @@ final class SqlRoutine implements CompiledRoutine {
     this.nested = nested;
     this.parsed = SqlBodies.statements(routine.body());
     parsed.forEach(this::check);
+    this.tableNames = routine.body().keepsSearchPath() ? SqlBodies.tableNames(parsed) : List.of();
     this.statements = Each.map(parsed, nested::prepare);
   }
 
@@ -107,6 +111,9 @@ final class SqlRoutine implements CompiledRoutine {
   }
 
   private void runAll(@Nullable Object[] arguments, Consumer<@Nullable Object> sink, boolean all) {
+    if (!tableNames.isEmpty()) {
+      executor.routines().requireOwnTables(routine, tableNames);
+    }
     Bindings bindings = bindings(arguments);
     boolean readOnly = routine.options().volatility() != RoutineOptions.Volatility.VOLATILE;
     int silent = statements.size() - (result.kind() == TypeKind.VOID ? 0 : 1);

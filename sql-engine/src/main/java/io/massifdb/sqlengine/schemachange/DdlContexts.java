@@ -47,7 +47,7 @@ public final class DdlContexts {
         session.user().current(),
         searchPath,
         services.catalog()::newId,
-        new DdlValues(session, transaction, services.planner(), ownStatements),
+        new DdlValues(session, transaction, services.planner(), ownStatements, services.version()),
         () -> session.searchPath().makeTemporarySchema(services.catalog()::newId),
         false,
         session.user().isTrusted());

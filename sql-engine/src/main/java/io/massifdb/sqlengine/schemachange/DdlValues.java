@@ -6,6 +6,7 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.Expression;
@@ -15,6 +16,7 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
@@ -30,7 +32,8 @@ record DdlValues(
     SessionContext session,
     SessionTransaction transaction,
     StatementPlanner planner,
-    InternalExecutor ownStatements)
+    InternalExecutor ownStatements,
+    ClusterVersion version)
     implements DdlContext.ValueReader {
   @Override
   public @Nullable String text(String sql, SqlType type) {
@@ -104,6 +107,11 @@ record DdlValues(
     return new Deparser(
         BindContext.of(catalog, session.databaseId(), session.searchPath().all()),
         ownStatements.evaluation());
+  }
+
+  @Override
+  public boolean isActive(FormatFeature feature) {
+    return version.confirmActive(feature);
   }
 
   /** A column of unknown type is stored as text. */

@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.deparse;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
@@ -10,9 +12,9 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
-import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.CanonicalText;
 import io.massifdb.expression.text.TextFormat;
@@ -28,14 +30,8 @@ import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
 import io.massifdb.sqlfrontend.lexer.Lexer;
-import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
-import io.massifdb.sqlfrontend.tree.FromItem;
-import io.massifdb.sqlfrontend.tree.Node;
-import io.massifdb.sqlfrontend.tree.QueryBody;
-import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -77,15 +73,23 @@ public final class Deparser {
 
   /// The stored form of a text that an earlier release kept as written; the text itself if it is
   /// stored already or cannot be bound. A name without schema is taken to mean what is beside the
-  /// owner, or else in `public`.
+  /// owner, or else in `public`; a routine's body has kept its own search path.
   public String migrated(Definition definition) {
     if (StoredText.isResolved(definition.text())) {
       return definition.text();
     }
     CatalogSnapshot catalog = context.catalog();
     String schema = catalog.schema(definition.owner().schemaId()).orElseThrow().name();
-    BindContext beside =
-        BindContext.of(catalog, context.databaseId(), List.of(schema, SystemSchemas.PUBLIC));
+    List<String> path = List.of(schema, SystemSchemas.PUBLIC);
+    if (definition.isBody() && definition.owner() instanceof RoutineDescriptor routine) {
+      path = routine.body().searchPath();
+      if (SqlBodies.replacedTable(
+              routine, SqlBodies.tableNames(SqlBodies.statements(routine.body())), catalog, path)
+          != null) {
+        return definition.text();
+      }
+    }
+    BindContext beside = BindContext.of(catalog, context.databaseId(), path);
     try {
       return new Deparser(beside, session)
           .store(definition, CanonicalText::withoutSession, UnaryOperator.identity());
@@ -121,16 +125,16 @@ public final class Deparser {
   /// The oids of the primary keys without which the definition cannot be bound.
   public Set<Long> groupedKeys(Definition definition) {
     Resolutions resolutions = new Resolutions();
-    if (definition.text().contains("GROUP BY") && isValid(definition)) {
-      var _ = bind(definition, resolutions);
+    if (isValid(definition)) {
+      DefinitionTree.of(definition).forEach(it -> bind(definition, it, resolutions));
     }
-    return resolutions.groupedKeys();
+    return resolutions.requiredKeys();
   }
 
   /// Whether the definition can be bound.
   public boolean isValid(Definition definition) {
     try {
-      var _ = bind(definition, new Resolutions());
+      DefinitionTree.of(definition).forEach(it -> bind(definition, it, new Resolutions()));
       return true;
     } catch (SqlException e) {
       Work.checkpoint();
@@ -168,26 +172,50 @@ public final class Deparser {
       int width,
       Literals.Spelling spelling,
       UnaryOperator<SqlType> retyped) {
+    List<Printed> parts =
+        Each.map(
+            DefinitionTree.of(definition),
+            it -> print(definition, it, style, width, spelling, retyped));
+    return parts.size() == 1
+        ? parts.getFirst()
+        : new Printed(String.join(";\n", Each.map(parts, Printed::text)), Shape.OPEN);
+  }
+
+  private Printed print(
+      Definition definition,
+      DefinitionTree tree,
+      Style style,
+      int width,
+      Literals.Spelling spelling,
+      UnaryOperator<SqlType> retyped) {
     Resolutions resolutions = new Resolutions();
-    Node tree = bind(definition, resolutions);
+    bind(definition, tree, resolutions);
     ObjectTexts objects = new ObjectTexts(context, style);
-    Layout layout = new Layout(style, width);
+    Layout layout =
+        new Layout(
+            style != Style.STORED && !(definition.isBody() && tree.expression() != null), width);
     Printer printer =
         new Printer(
             style, resolutions, layout, objects, new Literals(style, objects, spelling), retyped);
     if (definition.isBody()) {
+      layout.setLevel(1);
+      printer.allowsChanges = true;
       printer.parameters = parameters((RoutineDescriptor) definition.owner(), tree, style);
     }
     if (definition.isOfPolicy()) {
       printer.entries.belongTo(definition.owner().name());
     }
     try {
+      Expr expression = tree.expression();
       Printed printed =
-          tree instanceof QueryExpr query
-              ? new Printed(
-                  new QueryPrinter(printer).print(query, names(definition, style), true),
-                  Shape.OPEN)
-              : printer.expressions.print((Expr) tree);
+          expression != null
+              ? printer.expressions.print(expression)
+              : new Printed(
+                  tree.statement() instanceof Statement.Query query
+                      ? new QueryPrinter(printer)
+                          .print(query.node(), names(definition, style), !definition.isBody())
+                      : ChangePrinter.print(requireNonNull(tree.statement()), printer),
+                  Shape.OPEN);
       return new Printed(layout.finish(printed.text()), printed.shape());
     } catch (StackOverflowError e) {
       throw Lexer.tooDeep();
@@ -195,9 +223,9 @@ public final class Deparser {
   }
 
   /// Beside a table, a parameter is named with its routine: a column of its name would win.
-  private static List<String> parameters(RoutineDescriptor routine, Node body, Style style) {
-    String prefix =
-        Trees.any(body, FromItem.class::isInstance) ? Printer.name(routine.name()) + "." : "";
+  private static List<String> parameters(
+      RoutineDescriptor routine, DefinitionTree body, Style style) {
+    String prefix = body.hasTable() ? Printer.name(routine.name()) + "." : "";
     List<String> texts = new ArrayList<>();
     for (RoutineParameter input : routine.inputs()) {
       texts.add(
@@ -216,7 +244,7 @@ public final class Deparser {
             .visibleColumns().stream().map(ColumnDescriptor::name).toList();
   }
 
-  private Node bind(Definition definition, Resolutions resolutions) {
+  private void bind(Definition definition, DefinitionTree tree, Resolutions resolutions) {
     UserCasts casts =
         context
             .catalog()
@@ -225,7 +253,12 @@ public final class Deparser {
             .orElse(new UserCasts(List.of()));
     Binder binder = new Binder(contextOf(definition), Clusters.create(), resolutions);
     try {
-      return casts.during(() -> bind(definition, binder));
+      Statement statement = tree.statement();
+      var _ =
+          casts.during(() ->
+              statement != null
+                  ? binder.bind(statement)
+                  : bind(definition, requireNonNull(tree.expression()), binder));
     } catch (SqlException e) {
       // Positions count from the definition's own text, which the client has not sent by itself.
       throw e.withPosition(0);
@@ -243,27 +276,7 @@ public final class Deparser {
         .withVariables(SqlBodies.variables(routine));
   }
 
-  private static Node bindBody(RoutineBody body, Binder binder) {
-    Statement.Query query = (Statement.Query) SqlBodies.statements(body).getFirst().statement();
-    var _ = binder.bind(query);
-    return body.form() == RoutineBody.Form.RETURN
-            && query.node().body() instanceof QueryBody.Select select
-        ? select.targets().getFirst().value()
-        : query.node();
-  }
-
-  private static Node bind(Definition definition, Binder binder) {
-    if (definition.isBody()) {
-      return bindBody(
-          ((RoutineDescriptor) definition.owner()).body().resolved(definition.text()), binder);
-    }
-    if (definition.kind() == Definition.Kind.QUERY
-        || definition.kind() == Definition.Kind.TRIGGER) {
-      Statement.Query query = (Statement.Query) SqlParser.parseOne(definition.text()).statement();
-      var _ = binder.bind(query);
-      return query.node();
-    }
-    Expr tree = SqlParser.parseExpression(definition.text()).node();
+  private static Expr bind(Definition definition, Expr tree, Binder binder) {
     if (definition.owner() instanceof TypeDescriptor domain) {
       SqlType base = domain.type().base();
       var _ =

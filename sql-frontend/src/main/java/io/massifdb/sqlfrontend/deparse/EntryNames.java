@@ -40,6 +40,7 @@ final class EntryNames {
   private final Deque<List<String>> levels = new ArrayDeque<>();
   private String ownRow = "";
   private int unnamed;
+  private boolean qualifies = true;
 
   EntryNames(boolean stores, Resolutions resolutions, ObjectTexts objects) {
     this.objects = objects;
@@ -57,6 +58,21 @@ final class EntryNames {
   void enter(List<FromItem> from) {
     levels.push(new ArrayList<>());
     from.forEach(item -> declare(item, false));
+  }
+
+  /// Adds to the present query an item whose name the syntax dictates.
+  void declareAs(FromItem item, String name) {
+    names.put(item, name);
+    if (taken.add(name)) {
+      levels.element().add(name);
+    }
+  }
+
+  /// Prints the key or the predicate of an index, whose columns stand without their table.
+  void withoutQualifiers(Runnable printing) {
+    qualifies = false;
+    printing.run();
+    qualifies = true;
   }
 
   void leave() {
@@ -203,7 +219,7 @@ final class EntryNames {
     }
     String entry = names.get(item);
     if (entry != null) {
-      return Printer.name(entry) + "." + Printer.name(nameOf(column));
+      return (qualifies ? Printer.name(entry) + "." : "") + Printer.name(nameOf(column));
     }
     Attribute side = sideOf(column);
     return side != null ? reference(side) : Printer.name(column.name());

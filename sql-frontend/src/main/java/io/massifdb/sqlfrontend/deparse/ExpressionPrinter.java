@@ -77,7 +77,8 @@ final class ExpressionPrinter {
               ? name(it)
               : new CallPrinter(printer, conversions).print(it);
       case Expr.Parameter it -> parameter(it.index());
-      case Expr.Default _, Expr.AllFields _, Expr.WithField _ ->
+      case Expr.Default _ -> new Printed("DEFAULT", Shape.CLOSED);
+      case Expr.AllFields _, Expr.WithField _ ->
           throw new AssertionError("the binder refuses it in a definition: " + expression);
     };
   }
@@ -146,15 +147,18 @@ final class ExpressionPrinter {
     boolean bare =
         value.shape() == Shape.SUBSCRIPT
             || (value.text().startsWith("(") && value.shape() == Shape.NAME);
-    String text =
-        (bare ? value.text() : "(" + value.text() + ")")
-            + "."
-            + Printer.name(
-                requireNonNull(printer.retyped.apply(SqlType.row(type)).row())
-                    .fields()
-                    .get(place)
-                    .name());
+    String text = (bare ? value.text() : "(" + value.text() + ")") + "." + fieldName(type, place);
     return new Item(new Printed(text, Shape.NAME), type.fields().get(place).name(), null);
+  }
+
+  String fieldName(Expr row, String name) {
+    RowType type = requireNonNull(printer.type(row).row());
+    return fieldName(type, type.indexOf(name));
+  }
+
+  private String fieldName(RowType type, int place) {
+    return Printer.name(
+        requireNonNull(printer.retyped.apply(SqlType.row(type)).row()).fields().get(place).name());
   }
 
   /// One item, or those of a star.
@@ -201,8 +205,12 @@ final class ExpressionPrinter {
 
   private Printed subscript(Expr.Subscript subscript) {
     Printed array = print(subscript.array());
-    StringBuilder text =
-        new StringBuilder(array.shape() == Shape.NAME ? array.text() : "(" + array.text() + ")");
+    String value = array.shape() == Shape.NAME ? array.text() : "(" + array.text() + ")";
+    return new Printed(value + indexes(subscript), Shape.SUBSCRIPT);
+  }
+
+  String indexes(Expr.Subscript subscript) {
+    StringBuilder text = new StringBuilder();
     for (Expr.Index index : subscript.indexes()) {
       Expr lower = index.lower();
       Expr upper = index.upper();
@@ -212,7 +220,7 @@ final class ExpressionPrinter {
           .append(upper != null ? text(upper) : "")
           .append(']');
     }
-    return new Printed(text.toString(), Shape.SUBSCRIPT);
+    return text.toString();
   }
 
   private Printed subQuery(Expr.SubQuery query) {

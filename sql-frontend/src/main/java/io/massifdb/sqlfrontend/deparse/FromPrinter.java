@@ -26,10 +26,10 @@ final class FromPrinter {
     this.entries = printer.entries;
   }
 
-  void append(List<FromItem> from, StringBuilder text) {
+  void append(String keyword, List<FromItem> from, StringBuilder text) {
     for (int i = 0; i < from.size(); i++) {
       if (i == 0) {
-        text.append(printer.layout.clause(" FROM ", 2)).append(item(from.getFirst()));
+        text.append(printer.layout.clause(keyword, 2)).append(item(from.getFirst()));
       } else {
         printer.layout.appendItem(text, item(from.get(i)), false);
       }

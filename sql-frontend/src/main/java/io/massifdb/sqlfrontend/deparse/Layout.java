@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.deparse;
 
 /// Line breaks and indentation, by the rules of PostgreSQL's `appendContextKeyword`. The stored
-/// style is one line.
+/// style and the expression of RETURN are one line.
 final class Layout {
   static final int STEP = 8;
   static final int HALF_STEP = 4;
@@ -18,8 +18,8 @@ final class Layout {
   private int level;
 
   /// @param width beyond which lists go on in a new line; negative for never
-  Layout(Style style, int width) {
-    this.indents = style != Style.STORED;
+  Layout(boolean indents, int width) {
+    this.indents = indents;
     this.width = width;
   }
 

@@ -36,6 +36,9 @@ final class Printer {
   /// The texts of `$1`, `$2` … in the body of a routine.
   List<String> parameters = List.of();
 
+  /// Only the body of a routine may change rows.
+  boolean allowsChanges;
+
   Printer(
       Style style,
       Resolutions resolutions,

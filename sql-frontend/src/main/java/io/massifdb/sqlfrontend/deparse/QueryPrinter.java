@@ -80,6 +80,18 @@ final class QueryPrinter {
     return text.toString();
   }
 
+  String withClause(With with) {
+    with(with);
+    return text.toString();
+  }
+
+  String returning(List<Target> targets) {
+    text.append(layout.clause(" RETURNING", 1));
+    addResults(targets);
+    targets(List.of(), true);
+    return text.toString();
+  }
+
   private void with(With with) {
     with.ctes().forEach(cte -> printer.ctes.add(cte.name()));
     text.append(layout.enter()).append(with.recursive() ? "WITH RECURSIVE " : "WITH ");
@@ -87,7 +99,7 @@ final class QueryPrinter {
   }
 
   private String cte(With.Cte cte) {
-    if (!(cte.statement() instanceof Statement.Query query)) {
+    if (!printer.allowsChanges && !(cte.statement() instanceof Statement.Query)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "views must not contain data-modifying statements in WITH");
@@ -99,7 +111,10 @@ final class QueryPrinter {
     Boolean kept = cte.materialized();
     one.append(kept != null ? kept ? " AS MATERIALIZED (" : " AS NOT MATERIALIZED (" : " AS (");
     one.append(layout.line(""))
-        .append(new QueryPrinter(printer).inFrom(query.node()))
+        .append(
+            cte.statement() instanceof Statement.Query query
+                ? new QueryPrinter(printer).inFrom(query.node())
+                : ChangePrinter.print(cte.statement(), printer))
         .append(layout.line(")"));
     With.Search search = cte.search();
     if (search != null) {
@@ -126,22 +141,26 @@ final class QueryPrinter {
     return one.toString();
   }
 
-  private void select(QueryBody.Select select, List<String> names, boolean visible) {
-    text.append(layout.enter()).append(select.distinct() ? "SELECT DISTINCT" : "SELECT");
-    for (Target target : select.targets()) {
+  private void addResults(List<Target> targets) {
+    for (Target target : targets) {
       for (ExpressionPrinter.Item item : printer.expressions.items(target.value())) {
         String alias = target.alias();
         results.add(
             alias != null ? new ExpressionPrinter.Item(item.value(), alias, item.column()) : item);
       }
     }
+  }
+
+  private void select(QueryBody.Select select, List<String> names, boolean visible) {
+    text.append(layout.enter()).append(select.distinct() ? "SELECT DISTINCT" : "SELECT");
+    addResults(select.targets());
     if (!select.distinctOn().isEmpty()) {
       text.append(" DISTINCT ON (")
           .append(Printer.list(select.distinctOn(), this::key))
           .append(')');
     }
     targets(names, visible);
-    new FromPrinter(printer).append(select.from(), text);
+    new FromPrinter(printer).append(" FROM ", select.from(), text);
     condition(" WHERE ", 1, select.where());
     if (!select.groupBy().isEmpty()) {
       text.append(layout.clause(" GROUP BY ", 1)).append(select.distinctSets() ? "DISTINCT " : "");
@@ -163,7 +182,8 @@ final class QueryPrinter {
       ExpressionPrinter.Item item = results.get(i);
       String name = i < names.size() ? names.get(i) : item.name();
       resultNames.putIfAbsent(item.name(), name);
-      String implied = item.column() != null ? item.column() : visible ? null : "?column?";
+      String implied =
+          item.column() != null ? item.column() : visible || printer.stores() ? null : "?column?";
       String target =
           item.value().text() + (name.equals(implied) ? "" : " AS " + Printer.name(name));
       if (i == 0) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// Walks over parse trees, without recursion.
@@ -86,7 +87,18 @@ public final class Trees {
     return children.nodes;
   }
 
+  /// The names of the tables that a statement changes, itself or in its WITH.
+  public static List<SqlIdentifier> targets(Statement statement) {
+    Children children = new Children();
+    children.of(statement);
+    if (statement instanceof Statement.Query query) {
+      children.of(query.node().with());
+    }
+    return children.changed;
+  }
+
   private static final class Children {
+    final List<SqlIdentifier> changed = new ArrayList<>(0);
     final List<Node> nodes = new ArrayList<>();
 
     void add(@Nullable Node... some) {
@@ -188,6 +200,7 @@ public final class Trees {
 
     void of(Statement statement) {
       if (statement instanceof Statement.Change change) {
+        changed.add(change.table());
         of(change.with());
         targets(change.returning());
       }
@@ -211,6 +224,7 @@ public final class Trees {
           add(it.where());
         }
         case Statement.Merge it -> {
+          changed.add(it.table());
           of(it.with());
           add(it.source(), it.condition());
           it.clauses().forEach(this::of);

@@ -35,11 +35,9 @@ final class CursorCondition {
   static RexNode of(Expr.ColumnRef cursor, DmlTarget target, List<Column> row, Scope scope) {
     Binding binding = scope.binding();
     TableDescriptor table = target.named();
-    if (table.isView() || binding.resolutions().areKept()) {
+    if (table.isView()) {
       throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "WHERE CURRENT OF %s is not implemented"
-              .formatted(table.isView() ? "on a view" : "in a stored definition"));
+          SqlState.FEATURE_NOT_SUPPORTED, "WHERE CURRENT OF on a view is not implemented");
     }
     RexNode name = name(cursor, scope);
     List<RexNode> parts = new ArrayList<>();

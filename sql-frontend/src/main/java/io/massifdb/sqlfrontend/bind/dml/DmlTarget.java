@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Publication;
@@ -10,6 +11,7 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.Scans;
@@ -22,11 +24,14 @@ import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.bind.query.Relations;
 import io.massifdb.sqlfrontend.bind.query.Source;
 import io.massifdb.sqlfrontend.bind.scope.AccessLog;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RowLock;
 import java.util.ArrayList;
@@ -60,6 +65,9 @@ final class DmlTarget {
   /// ONLY a partitioned table, which has no rows of its own.
   private final boolean empty;
 
+  /// Null unless the statement is part of a routine's stored body, or about to be.
+  private final Resolutions.@Nullable ChangedTable stored;
+
   private final WritePolicies policies;
   private TableDescriptor table;
   private String schema;
@@ -77,8 +85,15 @@ final class DmlTarget {
     this.table = named;
     this.schema = namedSchema;
     this.alias = alias == null ? named.name() : alias.getSimple();
+    this.stored =
+        isDefinition() || StoredText.isReference(name.names.getLast())
+            ? items(name, alias, named)
+            : null;
+    if (stored != null) {
+      binding.resolutions().noteChangedTable(name, stored);
+    }
     boolean cascaded = false;
-    while (table.isView() && !isReplacedByTrigger(verb)) {
+    while (table.isView() && !isDefinition() && !isReplacedByTrigger(verb)) {
       TableProperties.CheckOption option = table.properties().checkOption();
       SimpleView view =
           SimpleView.of(
@@ -99,6 +114,22 @@ final class DmlTarget {
     }
     access = access.apart();
     this.policies = new WritePolicies(table, schema, access, scope);
+  }
+
+  /// Whether the statement is bound to be stored or shown. Checks that depend on triggers, indexes
+  /// or publications then wait until it runs: a dump creates those after the routines.
+  boolean isDefinition() {
+    return binding.resolutions().areKept();
+  }
+
+  private static Resolutions.ChangedTable items(
+      SqlIdentifier name, @Nullable SqlIdentifier alias, TableDescriptor table) {
+    FromItem.Alias given =
+        alias == null ? null : new FromItem.Alias(alias.getSimple(), List.of(), List.of());
+    return new Resolutions.ChangedTable(
+        table,
+        new FromItem.Table(name.names, given, 0, name instanceof Only),
+        new FromItem.Table(name.names, null, 0));
   }
 
   private boolean isReplacedByTrigger(String verb) {
@@ -172,7 +203,21 @@ final class DmlTarget {
       scopes.add(view.scope(entry, reader));
       entry = view.entry(scopes.getLast(), rows.columns(), namedSchema);
     }
-    return new Row(rows, entry.named(name), scopes);
+    return new Row(rows, withItem(entry.named(name)), scopes);
+  }
+
+  /// A stored body refers to the columns of its target as it does to those of an item of FROM.
+  private RangeEntry withItem(RangeEntry entry) {
+    if (stored == null) {
+      return entry;
+    }
+    FromItem.Table item = entry.name().equals(alias) ? stored.row() : stored.excluded();
+    List<Attribute> attributes = Each.map(entry.attributes(), it -> it.named(it.name(), item));
+    RangeEntry listed =
+        RangeEntry.of(entry.name(), item, attributes, entry.columns(), entry.relation())
+            .namedBy(item);
+    binding.resolutions().noteEntry(item, listed);
+    return listed;
   }
 
   WritePolicies policies() {
@@ -196,15 +241,18 @@ final class DmlTarget {
 
   /// A column of the named relation.
   ColumnDescriptor column(SqlIdentifier name) {
-    return named
-        .column(name.getSimple())
-        .filter(column -> column.state().isPublic() && !column.hidden())
-        .orElseThrow(() ->
-            Errors.at(
-                name,
-                SqlState.UNDEFINED_COLUMN,
-                "column \"%s\" of relation \"%s\" does not exist"
-                    .formatted(name.getSimple(), named.name())));
+    int id = StoredText.columnId(name.getSimple());
+    ColumnDescriptor found =
+        (id != 0 ? named.findColumn(id) : named.column(name.getSimple()))
+            .filter(column -> column.state().isPublic() && !column.hidden())
+            .orElseThrow(() ->
+                Errors.at(
+                    name,
+                    SqlState.UNDEFINED_COLUMN,
+                    "column \"%s\" of relation \"%s\" does not exist"
+                        .formatted(name.getSimple(), named.name())));
+    binding.resolutions().noteWrittenColumn(name, found);
+    return found;
   }
 
   /// The table's column that a column of the named relation shows, with the privilege noted on the
@@ -275,7 +323,7 @@ final class DmlTarget {
   }
 
   private void requireIdentity(String privilege) {
-    if (!privilege.equals("insert") && !table.isView()) {
+    if (!privilege.equals("insert") && !table.isView() && !isDefinition()) {
       ReplicaIdentity.require(
           privilege.equals("update") ? Publication.Action.UPDATE : Publication.Action.DELETE,
           table,

@@ -42,6 +42,11 @@ final class InsertBinder {
   BoundStatement bind() {
     List<ColumnDescriptor> written = InsertedRow.written(target.table());
     BoundQuery source = source(written.stream().map(ColumnDescriptor::name).toList());
+    if (target.isDefinition()) {
+      outer.binding().resolutions().noteInsertedColumns(insert, row.named());
+      // The printer needs the target's entry even if no clause reads it.
+      var _ = target.input(outer.child());
+    }
     Statement.OnConflict conflict = insert.onConflict();
     BoundStatement.ConflictClause clause =
         conflict == null ? null : new ConflictBinder(conflict, target, outer.child()).bind();

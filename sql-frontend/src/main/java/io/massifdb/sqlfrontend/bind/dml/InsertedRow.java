@@ -85,6 +85,11 @@ final class InsertedRow {
     }
   }
 
+  /// The columns of the named relation that get values, once the width is known.
+  List<ColumnDescriptor> named() {
+    return offered.subList(0, given.size());
+  }
+
   /// The values of one row of VALUES; null stands for DEFAULT.
   static List<@Nullable Value> bind(List<Expr> row, ExpressionBinder expressions) {
     List<@Nullable Value> values = new ArrayList<>(row.size());
@@ -112,6 +117,9 @@ final class InsertedRow {
   }
 
   private RexNode convert(@Nullable Value value, ColumnDescriptor column) {
+    if (value != null && target.isDefinition()) {
+      return TableExpressions.assigned(value, column, binding);
+    }
     boolean identity = column.filling().isIdentity();
     if (value == null || (identity && overriding.equals("user"))) {
       return defaultOf(column);

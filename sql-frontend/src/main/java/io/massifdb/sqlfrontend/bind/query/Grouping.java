@@ -193,7 +193,7 @@ final class Grouping {
         return false;
       }
     }
-    scope.binding().resolutions().noteGroupedKey(key.oid());
+    scope.binding().resolutions().noteRequiredKey(key.oid());
     return true;
   }
 

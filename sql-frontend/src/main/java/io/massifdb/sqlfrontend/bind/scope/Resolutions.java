@@ -1,13 +1,20 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// What the binder found the nodes of a tree to mean, by their identity: all that it takes to store
@@ -19,7 +26,19 @@ public final class Resolutions {
   /// The two columns that USING or NATURAL compares, and the one that it makes of them.
   public record Merged(Attribute left, Attribute right, Attribute column) {}
 
+  /// The table or view that a statement changes, with the items that stand for its row and for the
+  /// row that ON CONFLICT calls `excluded`.
+  public record ChangedTable(TableDescriptor table, FromItem.Table row, FromItem.Table excluded) {}
+
   private final boolean keeps;
+  private final IdentityHashMap<SqlIdentifier, ChangedTable> changedTables =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<SqlIdentifier, ColumnDescriptor> writtenColumns =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<Object, List<ColumnDescriptor>> insertedColumns =
+      new IdentityHashMap<>();
+  private final IdentityHashMap<Statement.OnConflict, IndexDescriptor> arbiters =
+      new IdentityHashMap<>();
   private final IdentityHashMap<Expr, SqlType> types = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, SqlType> conversions = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, List<Attribute>> columns = new IdentityHashMap<>();
@@ -31,7 +50,7 @@ public final class Resolutions {
   private final IdentityHashMap<Expr, RoutineDescriptor> routines = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Expr> meanings = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Boolean> constructors = new IdentityHashMap<>();
-  private final Set<Long> groupedKeys = new LinkedHashSet<>();
+  private final Set<Long> requiredKeys = new LinkedHashSet<>();
 
   public Resolutions() {
     this(true);
@@ -139,15 +158,52 @@ public final class Resolutions {
     put(constructors, call, true);
   }
 
-  /// The oids of the primary keys that let a grouped query read other columns of their tables.
-  public Set<Long> groupedKeys() {
-    return groupedKeys;
+  /// The oids of the primary keys that let a grouped query read other columns of their tables, and
+  /// of the constraints that ON CONFLICT names.
+  public Set<Long> requiredKeys() {
+    return requiredKeys;
   }
 
-  public void noteGroupedKey(long oid) {
+  public void noteRequiredKey(long oid) {
     if (keeps) {
-      groupedKeys.add(oid);
+      requiredKeys.add(oid);
     }
+  }
+
+  public ChangedTable changedTable(SqlIdentifier name) {
+    return requireNonNull(changedTables.get(name));
+  }
+
+  public void noteChangedTable(SqlIdentifier name, ChangedTable table) {
+    put(changedTables, name, table);
+  }
+
+  /// The column that a name in SET means.
+  public ColumnDescriptor writtenColumn(SqlIdentifier name) {
+    return requireNonNull(writtenColumns.get(name));
+  }
+
+  public void noteWrittenColumn(SqlIdentifier name, ColumnDescriptor column) {
+    put(writtenColumns, name, column);
+  }
+
+  /// The columns for which an INSERT, or an INSERT action of MERGE, gives values.
+  public List<ColumnDescriptor> insertedColumns(Object insert) {
+    return requireNonNull(insertedColumns.get(insert));
+  }
+
+  public void noteInsertedColumns(Object insert, List<ColumnDescriptor> given) {
+    put(insertedColumns, insert, given);
+  }
+
+  /// The index that ON CONSTRAINT names.
+  public IndexDescriptor arbiter(Statement.OnConflict conflict) {
+    return requireNonNull(arbiters.get(conflict));
+  }
+
+  public void noteArbiter(Statement.OnConflict conflict, IndexDescriptor index) {
+    put(arbiters, conflict, index);
+    noteRequiredKey(index.oid());
   }
 
   /// A join has an entry only if it has an alias.

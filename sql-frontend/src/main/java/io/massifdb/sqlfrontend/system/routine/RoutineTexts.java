@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system.routine;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -16,25 +17,18 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.lexer.Lexer;
-import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /// A routine as `pg_get_functiondef` and its siblings print it.
 public final class RoutineTexts {
   /// The words behind which the name of a relation stands.
-  private static final Set<String> BEFORE_RELATION =
-      Set.of("from", "join", "into", "update", "using");
 
   private final RoutineDescriptor routine;
+
   private final DatabaseView database;
   private final java.util.function.Function<SqlType, String> types;
 
@@ -184,39 +178,14 @@ public final class RoutineTexts {
   }
 
   private String standardBody() {
-    String source =
-        !routine.body().isResolved()
-            ? withSchemas(routine.body().source())
-            : requireNonNull(database.text(Definition.bodyOf(routine))).strip()
-                + (routine.body().form() == RoutineBody.Form.RETURN ? "" : ";");
+    Definition written = Definition.bodyOf(routine);
+    String source = database.deparser().migrated(written);
+    if (StoredText.isResolved(source)) {
+      source = requireNonNull(database.text(written.withText(source))).strip();
+      source += routine.body().form() == RoutineBody.Form.RETURN || source.isEmpty() ? "" : ";";
+    }
     return routine.body().form() == RoutineBody.Form.RETURN
         ? "RETURN " + source
         : "BEGIN ATOMIC\n" + (source.isEmpty() ? "" : " " + source + "\n") + "END";
-  }
-
-  /// With a schema before what the reader's search path does not lead to, as that of a dump.
-  private String withSchemas(String source) {
-    Map<String, Relation> hidden = new HashMap<>();
-    for (long id : routine.body().references()) {
-      database
-          .catalog()
-          .relation(id)
-          .filter(it -> !database.searchPath().contains(database.schemaName(it.schemaId())))
-          .ifPresent(
-              it -> hidden.put(it.name() + (it instanceof RoutineDescriptor ? "(" : ""), it));
-    }
-    StringBuilder text = new StringBuilder(source);
-    List<SqlToken> tokens = Lexer.tokens(source).tokens();
-    for (int i = tokens.size() - 1; i >= 0; i--) {
-      SqlToken token = tokens.get(i);
-      String before = i == 0 ? "" : tokens.get(i - 1).image.toLowerCase(Locale.ROOT);
-      String after = i + 1 == tokens.size() ? "" : tokens.get(i + 1).image;
-      Relation meant = BEFORE_RELATION.contains(before) ? hidden.get(token.value) : null;
-      meant = meant != null ? meant : after.equals("(") ? hidden.get(token.value + after) : null;
-      if (meant != null && !before.equals(".") && !after.equals(".")) {
-        text.replace(token.start, token.end, qualified(meant));
-      }
-    }
-    return text.toString();
   }
 }
