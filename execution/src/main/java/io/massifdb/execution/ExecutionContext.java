@@ -6,6 +6,7 @@ import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.execution.write.RowIdSource;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.sqlfrontend.system.SystemTables;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param references where changes of keys of foreign keys are told
 /// @param system for whom they are computed; asked only when a plan reads one of them
 /// @param profile collects what the nodes do; null = nobody asks
+/// @param order which nodes of the plan work row by row
 public record ExecutionContext(
     DataAccess data,
     EvaluationContext evaluation,
@@ -32,7 +34,36 @@ public record ExecutionContext(
     SystemTables systemTables,
     Supplier<SystemContext> system,
     @Nullable PlanProfile profile,
-    ReferenceEvents references) {
+    ReferenceEvents references,
+    EvaluationOrder order) {
+
+  /// For a plan that runs in batches throughout.
+  public ExecutionContext(
+      DataAccess data,
+      EvaluationContext evaluation,
+      MemoryBudget memory,
+      SpillSpace spill,
+      RowIdSource rowIds,
+      SystemTables systemTables,
+      Supplier<SystemContext> system,
+      @Nullable PlanProfile profile,
+      ReferenceEvents references) {
+    this(
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        references,
+        EvaluationOrder.BATCHES);
+  }
+
+  public boolean isRowByRow(PhysicalPlan node) {
+    return order.isRowByRow(node);
+  }
 
   /// Tells whoever watches that a node wrote so many bytes to disk.
   public void noteSpill(PhysicalPlan node, long bytes) {
@@ -62,16 +93,16 @@ public record ExecutionContext(
 
   public ExecutionContext withData(DataAccess other) {
     return new ExecutionContext(
-        other, evaluation, memory, spill, rowIds, systemTables, system, profile, references);
+        other, evaluation, memory, spill, rowIds, systemTables, system, profile, references, order);
   }
 
   public ExecutionContext withReferences(ReferenceEvents other) {
     return new ExecutionContext(
-        data, evaluation, memory, spill, rowIds, systemTables, system, profile, other);
+        data, evaluation, memory, spill, rowIds, systemTables, system, profile, other, order);
   }
 
   public ExecutionContext withProfile(@Nullable PlanProfile other) {
     return new ExecutionContext(
-        data, evaluation, memory, spill, rowIds, systemTables, system, other, references);
+        data, evaluation, memory, spill, rowIds, systemTables, system, other, references, order);
   }
 }

@@ -38,6 +38,7 @@ public final class Executor {
 
   private static ResultCursor execute(
       PhysicalPlan plan, OperatorFactory factory, ExecutionContext context) {
-    return new ResultCursor(plan, factory.create(plan), factory.changedRows(), context);
+    return new ResultCursor(
+        plan, factory.create(plan), factory.changedRows(), factory.scope(), context);
   }
 }

@@ -12,9 +12,9 @@ import io.massifdb.execution.operator.LimitOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ProjectSetOperator;
 import io.massifdb.execution.operator.RecursionOperator;
-import io.massifdb.execution.operator.RowByRowOperator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.operator.SetDifferenceOperator;
+import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.operator.UnionAllOperator;
 import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.WithCtesOperator;
@@ -48,12 +48,14 @@ import io.massifdb.execution.write.DeleteOperator;
 import io.massifdb.execution.write.InsertOperator;
 import io.massifdb.execution.write.InsteadOfOperator;
 import io.massifdb.execution.write.LeafWriters;
+import io.massifdb.execution.write.MergeOperator;
 import io.massifdb.execution.write.PartitionedWriteOperator;
 import io.massifdb.execution.write.StepRows;
 import io.massifdb.execution.write.StepsOperator;
 import io.massifdb.execution.write.TargetRows;
 import io.massifdb.execution.write.UpdateOperator;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
@@ -114,6 +116,10 @@ public final class OperatorFactory {
   /// The innermost statement in steps around the node under construction.
   private @Nullable WithSteps enclosing;
 
+  /// The operators of partitions are made while the statement runs, when [#enclosing] is null
+  /// again.
+  private Set<Long> mergedLeaves = Set.of();
+
   /// The CTEs whose rows the operators of a trial may read, but not compute.
   private final Set<CteRows> foreignCtes = new HashSet<>();
 
@@ -133,8 +139,13 @@ public final class OperatorFactory {
             session.systemTables(),
             session.system(),
             session.profile(),
-            session.references());
+            session.references(),
+            session.order());
     this.changed = new ChangedRows(context);
+  }
+
+  ScopedEvaluation scope() {
+    return evaluation;
   }
 
   /// Whoever runs a plan that writes closes them.
@@ -157,14 +168,13 @@ public final class OperatorFactory {
     EvaluationContext scope = evaluation;
     Values rows = context.profile() == null && given.isEmpty() ? GivenRows.of(plan) : null;
     if (rows != null) {
-      return new ValuesOperator(rows, scope);
+      return new ValuesOperator(rows, batchRows(plan), scope);
     }
     return switch (plan) {
       case IndexScan scan -> new ScanOperator(scan, context.data(), scope);
       case PhysicalPlan.InvertedScan scan -> new InvertedScanOperator(scan, context, scope);
-      case PointGet get -> new PointGetOperator(get, context.data(), scope);
-      case KeyLookup lookup ->
-          new KeyLookupOperator(lookup, create(lookup.input()), context.data(), scope);
+      case PointGet get -> new PointGetOperator(get, batchRows(plan), context.data(), scope);
+      case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);
       case PhysicalPlan.LockRows lock ->
           new LockRowsOperator(lock, create(lock.input()), context.data(), scope);
       case PhysicalPlan.LockPartitionRows lock ->
@@ -173,10 +183,9 @@ public final class OperatorFactory {
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
-      case Values values -> new ValuesOperator(values, scope);
-      case Compute compute when RowByRowOperator.isNeededFor(compute) ->
-          new RowByRowOperator(compute, create(compute.input()), scope);
-      case Compute compute -> new ComputeOperator(compute, create(compute.input()), scope);
+      case Values values -> new ValuesOperator(values, batchRows(plan), scope);
+
+      case Compute compute -> new ComputeOperator(compute, input(compute), scope);
       case ProjectSet project -> new ProjectSetOperator(project, create(project.input()), scope);
       case Aggregate aggregate ->
           new AggregateOperator(aggregate, create(aggregate.input()), context);
@@ -220,6 +229,15 @@ public final class OperatorFactory {
       case Delete delete ->
           new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
+  }
+
+  private int batchRows(PhysicalPlan plan) {
+    return context.isRowByRow(plan) ? 1 : Batch.CAPACITY;
+  }
+
+  private Operator input(PhysicalPlan.Unary plan) {
+    Operator input = create(plan.input());
+    return context.isRowByRow(plan) ? new SingleRows(input) : input;
   }
 
   private Operator lookupInput(LookupJoin plan) {
@@ -285,6 +303,9 @@ public final class OperatorFactory {
   private Operator partitionedWrite(PhysicalPlan.PartitionedWrite plan) {
     if (enclosing != null) {
       Object part = isInMerge() ? enclosing : plan;
+      if (isInMerge() && context.isRowByRow(plan)) {
+        mergedLeaves = plan.leaves().keySet();
+      }
       plan.targets().forEach(target -> changed.addWriter(target.table(), part));
       context.references().checkAtEnd(plan.table().tableId());
     }
@@ -294,7 +315,14 @@ public final class OperatorFactory {
 
   private TargetRows targets(PhysicalPlan.Mutation plan) {
     addWriter(plan);
-    return new TargetRows(plan.table(), changed, isInMerge(), context);
+    if (context.isRowByRow(plan)) {
+      changed.track(plan.table()); // A join may name a row again later.
+    }
+    return new TargetRows(
+        plan.table(),
+        changed,
+        isInMerge() || (enclosing == null && mergedLeaves.contains(plan.table().tableId())),
+        context);
   }
 
   private void addWriter(PhysicalPlan.Mutation plan) {
@@ -389,11 +417,25 @@ public final class OperatorFactory {
     }
     read = new HashSet<>();
     Operator body = create(plan.body());
-    Operator steps = new StepsOperator(plan, parts, body, read, context);
+    Operator steps =
+        isInMerge() && context.isRowByRow(plan)
+            ? merge(plan, parts, body)
+            : new StepsOperator(plan, parts, body, read, context);
     readByAll.addAll(read);
     read = readByAll;
     enclosing = outer;
     return steps;
+  }
+
+  private Operator merge(WithSteps plan, List<StepsOperator.Part> parts, Operator body) {
+    List<Operator> clauses = new ArrayList<>();
+    parts.stream().skip(1).forEach(it -> clauses.add(it.operator()));
+    clauses.add(body);
+    return new MergeOperator(
+        parts.getFirst(),
+        clauses,
+        ((PhysicalPlan.Mutation) plan.body()).table().tableId(),
+        context);
   }
 
   /// The rows that a [StoredScan] of the name reads.

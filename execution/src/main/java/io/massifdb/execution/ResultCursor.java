@@ -2,10 +2,12 @@ package io.massifdb.execution;
 
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.profile.MeasuredOperator;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.MutationOperator;
 import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -19,12 +21,19 @@ public final class ResultCursor implements AutoCloseable {
   private final PhysicalPlan plan;
   private final Operator root;
   private final ChangedRows changed;
+  private final ScopedEvaluation scope;
   private final ExecutionContext context;
   private boolean open;
   private boolean exhausted;
   private long rows;
 
-  ResultCursor(PhysicalPlan plan, Operator root, ChangedRows changed, ExecutionContext context) {
+  ResultCursor(
+      PhysicalPlan plan,
+      Operator root,
+      ChangedRows changed,
+      ScopedEvaluation scope,
+      ExecutionContext context) {
+    this.scope = scope;
     this.changed = changed;
     this.plan = plan;
     this.root = root;
@@ -42,11 +51,7 @@ public final class ResultCursor implements AutoCloseable {
       return null;
     }
     context.evaluation().checkCancelled();
-    if (!open) {
-      open = true;
-      root.open();
-    }
-    Batch batch = root.next();
+    Batch batch = pull();
     if (batch == null) {
       exhausted = true;
       if (context.data() instanceof BulkLoad load) {
@@ -58,6 +63,18 @@ public final class ResultCursor implements AutoCloseable {
     return batch;
   }
 
+  private @Nullable Batch pull() {
+    try {
+      if (!open) {
+        open = true;
+        root.open();
+      }
+      return root.next();
+    } catch (SqlException e) {
+      throw scope.deferredErrors().original(e);
+    }
+  }
+
   /// Runs to the end, dropping rows.
   public void drain() {
     while (next() != null) {
@@ -67,8 +84,9 @@ public final class ResultCursor implements AutoCloseable {
 
   /// Rows written, by a statement that writes; else rows delivered so far.
   public long rowCount() {
-    Operator operator = root instanceof MeasuredOperator measured ? measured.operator() : root;
-    return operator instanceof MutationOperator mutation ? mutation.affectedRows() : rows;
+    return MeasuredOperator.bare(root) instanceof MutationOperator mutation
+        ? mutation.affectedRows()
+        : rows;
   }
 
   /// What the statement did to keys of foreign keys so far. [#close] discards it.

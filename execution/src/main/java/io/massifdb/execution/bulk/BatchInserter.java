@@ -2,9 +2,9 @@ package io.massifdb.execution.bulk;
 
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.OperatorFactory;
-import io.massifdb.execution.operator.BatchBuilder;
-import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.InsertOperator;
 import io.massifdb.execution.write.InsteadOfOperator;
@@ -25,7 +25,7 @@ public final class BatchInserter {
   private final PhysicalPlan.Mutation whole;
   private final PhysicalPlan.Insert plan;
   private final List<Expression> row;
-  private final Expressions values;
+  private final PhysicalPlan.Compute values;
   private OptionalInt unfinished = OptionalInt.empty();
 
   public BatchInserter(PhysicalPlan.Mutation whole) {
@@ -34,7 +34,7 @@ public final class BatchInserter {
         (PhysicalPlan.Insert)
             (whole instanceof PhysicalPlan.PartitionedWrite routed ? routed.statement() : whole);
     this.row = row(plan.input()).stream().map(BatchInserter::overColumns).toList();
-    this.values = new Expressions(row);
+    this.values = new PhysicalPlan.Compute(plan.input().columns(), plan.input(), null, row);
   }
 
   private static List<Expression> row(PhysicalPlan input) {
@@ -67,16 +67,20 @@ public final class BatchInserter {
   /// Inserts one row for each row of the batch, whose columns are the parameters. Returns how many
   /// no trigger has skipped.
   public long insert(Batch parameters, ExecutionContext context) {
-    Batch rows =
-        parameters.size() == 0
-            ? new BatchBuilder(plan.input().types()).take()
-            : new Batch(
-                parameters.rowCount(),
-                values.evaluate(parameters, context.evaluation()),
-                parameters.selection(),
-                parameters.size());
-    try (MutationOperator insert = operator(new OneBatch(rows), context)) {
+    Operator given = new OneBatch(parameters);
+    SingleRows single = new SingleRows(given);
+    boolean rowByRow = context.isRowByRow(whole);
+    Operator rows =
+        new ComputeOperator(
+            values,
+            rowByRow || context.isRowByRow(plan.input()) ? single : given,
+            context.evaluation());
+    try (MutationOperator insert = operator(rows, context)) {
       return run(insert);
+    } finally {
+      if (rowByRow && single.delivered() > 0) {
+        unfinished = OptionalInt.of((int) single.delivered() - 1);
+      }
     }
   }
 
@@ -90,7 +94,7 @@ public final class BatchInserter {
     }
   }
 
-  /// The row at which [#insert] has failed, if BEFORE triggers had it write them one by one.
+  /// The row at which [#insert] has failed, if it wrote them one by one.
   public RejectedRows.@Nullable Place unfinished() {
     return unfinished.isPresent() ? new RejectedRows.Place(unfinished.getAsInt(), null) : null;
   }
@@ -119,7 +123,7 @@ public final class BatchInserter {
     private @Nullable Batch batch;
 
     OneBatch(Batch batch) {
-      this.batch = batch;
+      this.batch = batch.size() == 0 ? null : batch;
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.massifdb.execution.spill.SpillReader;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a materialized CTE. They are computed as far as a reader asks, so that a LIMIT ends
@@ -35,28 +37,55 @@ public final class CteRows implements AutoCloseable {
     return new Operator() {
       private int next;
       private @Nullable SpillReader spilled;
+      private long spilledRead;
 
       @Override
       public void open() {
         next = 0;
         spilled = null;
+        spilledRead = 0;
       }
 
       @Override
       public @Nullable Batch next() {
-        while (next == first.size() && !ended) {
+        if (next == first.size() && !ended && spilledRead == (rest == null ? 0 : rest.rows())) {
           beforeComputing.run();
-          fetch();
+          Batch batch = fetch();
+          if (rest != null) {
+            spilledRead = rest.rows();
+            // Another reader may advance the source while these rows are in use.
+            return batch == null
+                ? null
+                : batch
+                    .select(
+                        IntStream.range(0, batch.size()).map(batch::row).toArray(), batch.size())
+                    .compact();
+          }
         }
         if (next < first.size()) {
           Batch batch = first.slice(null, next, first.size());
           next += batch.size();
           return batch;
         }
-        if (spilled == null && rest != null) {
-          spilled = rest.reader();
+        return rest == null || spilledRead == rest.rows() ? null : nextSpilled(rest);
+      }
+
+      // A reader that lags behind another needs the whole file.
+      private Batch nextSpilled(SpillFile file) {
+        if (spilled == null) {
+          if (!ended) {
+            beforeComputing.run();
+            finish();
+          }
+          spilled = file.reader();
+          long skipped = 0;
+          while (skipped < spilledRead) {
+            skipped += Objects.requireNonNull(spilled.next()).size();
+          }
         }
-        return spilled == null ? null : spilled.next();
+        Batch batch = Objects.requireNonNull(spilled.next());
+        spilledRead += batch.size();
+        return batch;
       }
 
       @Override
@@ -66,27 +95,36 @@ public final class CteRows implements AutoCloseable {
     };
   }
 
-  private void fetch() {
+  /// Computes the rows that no reader has asked for.
+  public void finish() {
+    while (!ended) {
+      var _ = fetch();
+    }
+  }
+
+  /// Computes and keeps the next rows; null at the end.
+  private @Nullable Batch fetch() {
     if (!opened) {
       opened = true;
       source.open();
     }
     Batch batch = pull();
-    if (batch != null && first.heldBytes() < context.memory().operatorBytes()) {
-      first.append(batch);
-      return;
-    }
-    if (batch != null) {
-      SpillFile file = context.spill().create(first.types());
-      rest = file;
-      for (; batch != null; batch = pull()) {
-        file.append(batch);
+    if (batch == null) {
+      ended = true;
+      opened = false;
+      source.close();
+      if (rest != null) {
+        rest.finish();
       }
-      file.finish();
+    } else if (rest == null && first.heldBytes() < context.memory().operatorBytes()) {
+      first.append(batch);
+    } else {
+      if (rest == null) {
+        rest = context.spill().create(first.types());
+      }
+      rest.append(batch);
     }
-    ended = true;
-    opened = false;
-    source.close();
+    return batch;
   }
 
   private @Nullable Batch pull() {

@@ -18,7 +18,7 @@ public final class Expressions {
   public Expressions(List<? extends Expression> expressions) {
     compiled = new CompiledExpression[expressions.size()];
     for (int i = 0; i < compiled.length; i++) {
-      compiled[i] = Evaluator.compile(expressions.get(i));
+      compiled[i] = Evaluator.compileResult(expressions.get(i));
     }
   }
 

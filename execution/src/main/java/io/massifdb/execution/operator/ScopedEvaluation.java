@@ -22,17 +22,29 @@ public class ScopedEvaluation implements EvaluationContext {
   private final EvaluationContext session;
   private final Map<Integer, @Nullable Object[]> rows = new TreeMap<>();
   private long lastRowNumber;
+  private @Nullable DeferredErrors deferred;
 
   public ScopedEvaluation(EvaluationContext session) {
     this.session = session;
+  }
+
+  /// Shared by all scopes of the statement.
+  public DeferredErrors deferredErrors() {
+    if (deferred == null) {
+      deferred =
+          session instanceof ScopedEvaluation outer ? outer.deferredErrors() : new DeferredErrors();
+    }
+    return deferred;
   }
 
   public void setRow(int id, @Nullable Object[] row) {
     rows.put(id, row);
   }
 
-  /// Precedes all that has an effect, or another result each time.
-  protected void beforeVolatileCall() {}
+  @Override
+  public void beforeVolatileCall() {
+    session.beforeVolatileCall();
+  }
 
   @Override
   public @Nullable Object correlation(int id, int index) {

@@ -14,9 +14,15 @@ public final class ValuesOperator implements Operator {
   private final EvaluationContext context;
   private final List<List<Expression>> rows;
   private final BatchBuilder builder;
+  private final int batchRows;
   private int next;
 
   public ValuesOperator(Values plan, EvaluationContext context) {
+    this(plan, Batch.CAPACITY, context);
+  }
+
+  public ValuesOperator(Values plan, int batchRows, EvaluationContext context) {
+    this.batchRows = batchRows;
     this.context = context;
     this.rows = plan.rows();
     this.builder = new BatchBuilder(plan.types());
@@ -29,7 +35,7 @@ public final class ValuesOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    while (next < rows.size() && !builder.isFull()) {
+    while (next < rows.size() && builder.size() < batchRows) {
       List<Expression> row = rows.get(next++);
       @Nullable Object[] values = new @Nullable Object[row.size()];
       for (int i = 0; i < values.length; i++) {

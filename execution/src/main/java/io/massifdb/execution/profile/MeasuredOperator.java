@@ -66,4 +66,9 @@ public final class MeasuredOperator implements Operator {
   public void close() {
     operator.close();
   }
+
+  /// The operator itself, whether it is measured or not.
+  public static Operator bare(Operator operator) {
+    return operator instanceof MeasuredOperator measured ? measured.operator() : operator;
+  }
 }

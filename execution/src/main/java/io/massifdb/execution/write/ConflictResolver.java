@@ -17,6 +17,7 @@ import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
+import io.massifdb.planner.plan.RowCheck;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -24,7 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ final class ConflictResolver {
 
   ConflictResolver(
       Insert plan,
+      List<RowCheck> checks,
       Conflict conflict,
       @Nullable ConflictUpdate update,
       ReferenceWatch references,
@@ -71,7 +73,7 @@ final class ConflictResolver {
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
-    this.constraints = RowConstraints.afterConflict(table, plan.checks(), context);
+    this.constraints = RowConstraints.afterConflict(table, checks, context);
     this.arbiters =
         table.indexes().stream()
             .filter(IndexLayout::unique)
@@ -93,8 +95,9 @@ final class ConflictResolver {
 
   /// Inserts each row or handles its conflict.
   ///
-  /// @param written gets each row that was inserted or updated, as it is now and then as it was
-  void write(Batch batch, Consumer<@Nullable Object[]> written) {
+  /// @param written gets each row that was inserted or updated, as it is now and then as it was,
+  ///   and its place in the batch
+  void write(Batch batch, ObjIntConsumer<@Nullable Object[]> written) {
     RowWrites source = new RowWrites(arbiterValues.ofNew(batch));
     for (int from = 0; from < batch.size(); from += Batch.CAPACITY) {
       context.evaluation().checkCancelled();
@@ -104,7 +107,8 @@ final class ConflictResolver {
       }
       holders.clear();
       arbiters.forEach(index -> findHolders(index, rows));
-      for (@Nullable Object[] row : rows) {
+      for (int i = 0; i < rows.size(); i++) {
+        @Nullable Object[] row = rows.get(i);
         if (isExcluded(row)) {
           continue;
         }
@@ -113,7 +117,7 @@ final class ConflictResolver {
         if (result != null) {
           changed.add(table, result);
           arbiterKeys(result).forEach(key -> holders.put(key, result));
-          written.accept(pair(result, present));
+          written.accept(pair(result, present), from + i);
           context
               .data()
               .usage()

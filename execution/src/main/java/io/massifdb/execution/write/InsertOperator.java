@@ -15,6 +15,8 @@ import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
+import io.massifdb.planner.plan.RowCheck;
+import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class InsertOperator extends WritingOperator {
   private final Insert plan;
   private final Expressions row;
+  private final List<RowCheck> checks;
   private final RowConstraints constraints;
   private final RowWriter writer;
   private final IndexValues indexValues;
@@ -42,6 +45,11 @@ public final class InsertOperator extends WritingOperator {
 
   private int rowsDone;
 
+  /// The places of the rows that ON CONFLICT has written, among all that it was given.
+  private final BitSet resolved = new BitSet(0);
+
+  private int rowsProposed;
+
   public InsertOperator(
       Insert plan,
       Operator input,
@@ -54,7 +62,8 @@ public final class InsertOperator extends WritingOperator {
     this.update = update;
     this.changed = changed;
     this.row = new Expressions(plan.row());
-    this.constraints = new RowConstraints(table, plan.checks(), context);
+    this.checks = postponeViewChecks(plan.checks());
+    this.constraints = new RowConstraints(table, checks, context);
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =
@@ -65,11 +74,14 @@ public final class InsertOperator extends WritingOperator {
   @Override
   void write(RowSpool rows) {
     checkAtEndIfTriggered(plan.references());
+    resolved.clear();
+    rowsProposed = 0;
     Conflict conflict = plan.conflict();
     ConflictResolver resolver =
         conflict == null
             ? null
-            : new ConflictResolver(plan, conflict, update, references, changed, triggers, context);
+            : new ConflictResolver(
+                plan, checks, conflict, update, references, changed, triggers, context);
     Consumer<Batch> check = resolver == null ? references::check : references::checkChanged;
     checksEachBatch = !rows.isOnDisk() || !references.hasChecks();
     if (checksEachBatch) {
@@ -158,13 +170,22 @@ public final class InsertOperator extends WritingOperator {
     BatchBuilder results = new BatchBuilder(pairTypes());
     resolver.write(
         batch,
-        written -> {
+        (written, place) -> {
           count(1);
-          if (returnsRows() || references.hasChecks()) {
+          if (returnsRows()) {
+            resolved.set(rowsProposed + place);
+          }
+          if (returnsRows() || rowByRow || references.hasChecks()) {
             results.appendDatums(written);
           }
         });
+    rowsProposed += batch.size();
     return results.take();
+  }
+
+  /// Whether the input row at this place gave a row of RETURNING. Valid without BEFORE triggers.
+  boolean hasReturned(int place) {
+    return plan.conflict() == null || resolved.get(place);
   }
 
   private Batch newRows(Batch rows) {

@@ -3,10 +3,12 @@ package io.massifdb.execution.write;
 import io.massifdb.execution.OperatorFactory;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.profile.MeasuredOperator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.IdentityHashMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the plans of a partitioned table's leaves, each as often as there are rows for it.
@@ -35,6 +37,12 @@ public final class LeafWriters {
       }
     }
     return returned.take();
+  }
+
+  /// Whether the last run of the plan returned a row for the given row at this place.
+  boolean hasReturned(PhysicalPlan.Insert plan, int place) {
+    return ((InsertOperator) MeasuredOperator.bare(Objects.requireNonNull(operators.get(plan))))
+        .hasReturned(place);
   }
 
   private Operator create(PhysicalPlan plan) {

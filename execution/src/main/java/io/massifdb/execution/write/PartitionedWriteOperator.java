@@ -102,7 +102,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
         input.size());
   }
 
-  /// Returns what the leaves return, in the order of the given rows unless some were not written.
+  /// Returns what the leaves return, in the order of the given rows.
   private Batch insert(Batch rows) {
     bounds.testChecks(rows);
     int[] targets = router.targets(rows);
@@ -118,12 +118,12 @@ public final class PartitionedWriteOperator extends WritingOperator {
     if (written.size() == 1) {
       return written.values().iterator().next();
     }
-    int[] taken = new int[plan.targets().size()];
+    int[] given = new int[plan.targets().size()];
+    int[] taken = new int[given.length];
     for (int i = 0; i < rows.size(); i++) {
-      Batch ofLeaf = requireNonNull(written.get(targets[rows.row(i)]));
-      int next = taken[targets[rows.row(i)]]++;
-      if (next < ofLeaf.size()) {
-        ordered.append(ofLeaf.columns(), next);
+      int leaf = targets[rows.row(i)];
+      if (leaves.hasReturned(insertInto(leaf), given[leaf]++)) {
+        ordered.append(requireNonNull(written.get(leaf)).columns(), taken[leaf]++);
       }
     }
     return ordered.take();

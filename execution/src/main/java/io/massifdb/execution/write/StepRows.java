@@ -1,5 +1,6 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.execution.operator.CteRows;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.vector.Batch;
@@ -10,9 +11,20 @@ import org.jspecify.annotations.Nullable;
 /// The rows that a step of a statement leaves for the parts after it.
 public final class StepRows {
   private @Nullable RowSpool rows;
+  private @Nullable CteRows onDemand;
 
   public void set(RowSpool spool) {
     rows = spool;
+  }
+
+  /// The step runs as far as its readers ask.
+  void computeOnDemand(CteRows source) {
+    onDemand = source;
+  }
+
+  /// Runs such a step to its end.
+  void finish() {
+    Objects.requireNonNull(onDemand).finish();
   }
 
   boolean isSet() {
@@ -26,6 +38,12 @@ public final class StepRows {
 
       @Override
       public void open() {
+        if (onDemand != null) {
+          Operator reader = onDemand.reader();
+          reader.open();
+          unread = reader::next;
+          return;
+        }
         unread = Objects.requireNonNull(rows, "a step runs before its readers").reader();
       }
 
@@ -42,6 +60,10 @@ public final class StepRows {
   }
 
   void discard() {
+    if (onDemand != null) {
+      onDemand.close();
+      onDemand = null;
+    }
     RowSpool spool = rows;
     rows = null;
     if (spool != null) {

@@ -1,6 +1,7 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.operator.CteRows;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.profile.MeasuredOperator;
 import io.massifdb.execution.spill.RowSpool;
@@ -35,6 +36,7 @@ public final class StepsOperator implements MutationOperator {
 
   private @Nullable Operator result;
   private long bodyRows;
+  private StepRows running = earlyResult;
 
   /// A step with its operator, where its rows go, and the rows of other steps that it reads.
   public record Part(Step step, Operator operator, StepRows rows, Set<StepRows> reads) {}
@@ -61,9 +63,16 @@ public final class StepsOperator implements MutationOperator {
   public @Nullable Batch next() {
     if (result == null) {
       if (plan.outcome() == Outcome.BODY) {
-        runCtes();
+        orderCtes();
       }
-      parts.forEach(this::run);
+      if (context.isRowByRow(plan)) {
+        using(0, this::runOnDemand);
+      } else {
+        if (plan.outcome() == Outcome.BODY) {
+          runCtes();
+        }
+        parts.forEach(this::run);
+      }
       enter(earlyResult);
       result = earlyResult.isSet() ? earlyResult.reader() : body;
       result.open();
@@ -73,12 +82,56 @@ public final class StepsOperator implements MutationOperator {
     return batch;
   }
 
-  /// Runs all but the plain INSERTs that nobody reads.
-  private void runCtes() {
+  private void orderCtes() {
     order.clear();
     readParts(readByBody).forEach(this::addToOrder);
     order.add(earlyResult);
     parts.reversed().forEach(this::addToOrder);
+  }
+
+  /// The body pulls rows from the steps, and then those that write run to their ends.
+  private void runOnDemand() {
+    for (Part part : parts) {
+      part.rows()
+          .computeOnDemand(new CteRows(new OnDemand(part), part.step().plan().types(), context));
+    }
+    for (Part part : parts.reversed()) {
+      if (freesKeysForBody(part)) {
+        part.rows().finish();
+      }
+    }
+    drain(body, plan.body(), earlyResult);
+    for (Part part : parts.reversed()) {
+      if (part.step().plan() instanceof PhysicalPlan.Mutation
+          || part.step().plan() instanceof WithSteps) {
+        part.rows().finish();
+      }
+    }
+  }
+
+  /// Keeps routines from changing the definition of a table that a paused step writes to.
+  private void using(int from, Runnable work) {
+    for (int i = from; i < parts.size(); i++) {
+      if (parts.get(i).step().plan() instanceof PhysicalPlan.Mutation write) {
+        int next = i + 1;
+        context.references().session().using(write.table().tableId(), () -> using(next, work));
+        return;
+      }
+    }
+    work.run();
+  }
+
+  private boolean freesKeysForBody(Part part) {
+    return order.indexOf(part.rows()) > order.indexOf(earlyResult)
+        && plan.body() instanceof PhysicalPlan.Mutation insert
+        && !changesOldRows(insert)
+        && part.step().plan() instanceof PhysicalPlan.Mutation change
+        && changesOldRows(change)
+        && change.table().tableId() == insert.table().tableId();
+  }
+
+  /// Runs all but the plain INSERTs that nobody reads.
+  private void runCtes() {
     runSources(readByBody);
     if (changesOldRows(plan.body()) && parts.stream().anyMatch(part -> !part.rows().isSet())) {
       drain(body, plan.body(), earlyResult);
@@ -102,6 +155,7 @@ public final class StepsOperator implements MutationOperator {
   }
 
   private void enter(StepRows part) {
+    running = part;
     if (!order.isEmpty()) {
       context.references().enterPart(order.indexOf(part));
     }
@@ -156,9 +210,10 @@ public final class StepsOperator implements MutationOperator {
     };
   }
 
-  private static long rows(Operator operator, long delivered) {
-    Operator bare = operator instanceof MeasuredOperator measured ? measured.operator() : operator;
-    return bare instanceof MutationOperator mutation ? mutation.affectedRows() : delivered;
+  static long rows(Operator operator, long delivered) {
+    return MeasuredOperator.bare(operator) instanceof MutationOperator mutation
+        ? mutation.affectedRows()
+        : delivered;
   }
 
   @Override
@@ -171,6 +226,37 @@ public final class StepsOperator implements MutationOperator {
       result = null;
       earlyResult.discard();
       parts.forEach(part -> part.rows().discard());
+    }
+  }
+
+  /// A step that runs in the middle of its reader, and keeps its own events of foreign keys.
+  private final class OnDemand implements Operator {
+    private final Part part;
+
+    OnDemand(Part part) {
+      this.part = part;
+      if (MeasuredOperator.bare(part.operator()) instanceof WritingOperator write) {
+        write.pauseAfterEachRow();
+      }
+    }
+
+    @Override
+    public void open() {
+      part.operator().open();
+    }
+
+    @Override
+    public @Nullable Batch next() {
+      StepRows reader = running;
+      enter(part.rows());
+      Batch batch = part.operator().next();
+      enter(reader);
+      return batch;
+    }
+
+    @Override
+    public void close() {
+      part.operator().close();
     }
   }
 }

@@ -31,7 +31,7 @@ public final class UpdateOperator extends WritingOperator {
     this.targets = targets;
     checkAtEndIfTriggered(plan.references());
     this.row = new Expressions(plan.row());
-    this.constraints = new RowConstraints(table, plan.checks(), context);
+    this.constraints = new RowConstraints(table, postponeViewChecks(plan.checks()), context);
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());

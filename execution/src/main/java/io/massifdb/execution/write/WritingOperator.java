@@ -6,32 +6,41 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.ReferenceCheck;
+import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What INSERT, UPDATE and DELETE share: all work is done at the first call of `next`, then the
-/// rows of RETURNING are delivered. The input is read to its end before the first write, so that a
-/// statement never meets its own rows. Input and results go to disk when they are large.
+/// rows of RETURNING are delivered. The input is read to its end before the first write, unless the
+/// node works row by row. Either way it shows the tables as they were before the statement. Input
+/// and results go to disk when they are large.
 abstract class WritingOperator implements MutationOperator {
   final TableLayout table;
   final ExecutionContext context;
   final WriteTriggers triggers;
+  final boolean rowByRow;
   private final Operator input;
   private final List<SqlType> inputTypes;
   private final @Nullable List<Expression> returning;
   private @Nullable Supplier<@Nullable Batch> unreadResults;
   private @Nullable RowSpool results;
   private @Nullable Expressions returned;
+  private @Nullable RowConstraints checksAfterWrite;
+  private boolean pauses;
+  private boolean begun;
   private boolean done;
   private long affected;
 
@@ -41,12 +50,13 @@ abstract class WritingOperator implements MutationOperator {
       @Nullable List<Expression> returning,
       ExecutionContext context) {
     this.table = plan.table();
-    this.input = input;
+    this.rowByRow = context.isRowByRow(plan);
+    this.input = rowByRow ? new SingleRows(input) : input;
     this.inputTypes = plan.input().types();
     this.returning = returning;
-    // No trigger may run for a row whose key turns out to be taken.
+    // No trigger or function may run for a row whose key turns out to be taken.
     this.context =
-        plan.duties().triggers().isEmpty()
+        plan.duties().triggers().isEmpty() && !rowByRow
             ? context
             : context.withData(context.data().checkingAtOnce());
     this.triggers = new WriteTriggers(table, plan.duties(), context);
@@ -55,9 +65,27 @@ abstract class WritingOperator implements MutationOperator {
   /// Writes what the input rows ask for.
   abstract void write(RowSpool rows);
 
-  /// The trigger of a later row may remove an earlier one, together with the key that it refers to.
+  /// Returns the checks to make before a row is written. A function in the CHECK OPTION of a view
+  /// sees the row itself, so [#returnRows] makes those checks.
+  final List<RowCheck> postponeViewChecks(List<RowCheck> checks) {
+    if (!rowByRow) {
+      return checks;
+    }
+    checksAfterWrite =
+        new RowConstraints(table, Each.filter(checks, it -> it.kind() == CheckKind.VIEW), context);
+    return Each.filter(checks, it -> it.kind() != CheckKind.VIEW);
+  }
+
+  /// Lets a node that works row by row deliver each row as it is written. The caller must read to
+  /// the end.
+  final void pauseAfterEachRow() {
+    pauses = rowByRow && returning != null;
+  }
+
+  /// A trigger or function of a later row may remove an earlier one, or add the key that it refers
+  /// to.
   final void checkAtEndIfTriggered(List<ReferenceCheck> checks) {
-    if (triggers.fireBeforeRows()) {
+    if (rowByRow || triggers.fireBeforeRows()) {
       checks.forEach(it -> context.references().checkAtEnd(it.parent().tableId()));
     }
   }
@@ -74,6 +102,9 @@ abstract class WritingOperator implements MutationOperator {
 
   /// Adds the RETURNING row of each living row; the batch is what RETURNING's expressions see.
   final void returnRows(Batch batch) {
+    if (checksAfterWrite != null && batch.size() > 0) {
+      checksAfterWrite.testChecks(batch);
+    }
     List<Expression> expressions = returning;
     RowSpool store = results;
     if (expressions == null || store == null || batch.size() == 0) {
@@ -118,29 +149,57 @@ abstract class WritingOperator implements MutationOperator {
   @Override
   public void open() {
     done = false;
+    begun = false;
     unreadResults = null;
     affected = 0;
-    if (returning != null) {
-      results = new RowSpool(returning.stream().map(Expression::type).toList(), context);
-    }
   }
 
   @Override
   public @Nullable Batch next() {
-    if (!done) {
-      done = true;
-      context.references().session().using(table.tableId(), this::writeAll);
+    Batch batch = unreadResults == null ? null : unreadResults.get();
+    while (batch == null && !done) {
+      discardResults();
+      if (returning != null) {
+        results = new RowSpool(Each.map(returning, Expression::type), context);
+      }
+      context
+          .references()
+          .session()
+          .using(table.tableId(), rowByRow ? this::writeRows : this::writeAll);
       unreadResults = results == null ? null : results.reader();
+      batch = unreadResults == null ? null : unreadResults.get();
     }
-    return unreadResults == null ? null : unreadResults.get();
+    return batch;
   }
 
   private void writeAll() {
+    done = true;
     triggers.begin();
     try (RowSpool rows = new RowSpool(inputTypes, context)) {
       rows.drain(input);
       write(rows);
     }
+    triggers.end();
+  }
+
+  private void writeRows() {
+    if (!begun) {
+      begun = true;
+      triggers.begin();
+      input.open();
+    }
+    for (Batch row = input.next(); row != null; row = input.next()) {
+      context.evaluation().checkCancelled();
+      try (RowSpool one = new RowSpool(inputTypes, context)) {
+        one.append(row);
+        write(one);
+      }
+      if (pauses) {
+        return;
+      }
+    }
+    done = true;
+    input.close();
     triggers.end();
   }
 
@@ -152,6 +211,10 @@ abstract class WritingOperator implements MutationOperator {
   @Override
   public void close() {
     input.close();
+    discardResults();
+  }
+
+  private void discardResults() {
     unreadResults = null;
     if (results != null) {
       results.close();

@@ -30,6 +30,12 @@ final class Compiler {
   /// Longer lists are hashed.
   private static final int KERNELS_MAX = 16;
 
+  private final boolean callsRoutinesPerRow;
+
+  Compiler(boolean callsRoutinesPerRow) {
+    this.callsRoutinesPerRow = callsRoutinesPerRow;
+  }
+
   CompiledExpression compile(Expression expression) {
     return switch (expression) {
       case Column column -> new Leaves.ColumnNode(column);
@@ -38,7 +44,7 @@ final class Compiler {
       case Correlation correlation -> new Leaves.CorrelationNode(correlation);
       case Expression.Let let -> new LetNode(all(let.values()), compile(let.body()));
       case Expression.Bound bound -> LetNode.bound(bound);
-      case Call call -> OnceNode.wrap(call, compileCall(call));
+      case Call call -> once(call, compileCall(call));
       case And and -> new LogicNodes.Junction(all(and.operands()), false);
       case Or or -> new LogicNodes.Junction(all(or.operands()), true);
       case Not not -> new LogicNodes.NotNode(compile(not.operand()));
@@ -49,13 +55,20 @@ final class Compiler {
       case CaseWhen caseWhen -> compileCase(caseWhen);
       case Coalesce coalesce ->
           new ChoiceNodes.CoalesceNode(all(coalesce.operands()), coalesce.type());
-      case Cast cast -> OnceNode.wrap(cast, compileCast(cast));
+      case Cast cast -> once(cast, compileCast(cast));
       case In in -> compileIn(in);
       case Quantified quantified ->
           MembershipNode.of(quantified, compile(quantified.operand()), compile(quantified.array()));
       case ArrayConstructor array -> new ListNodes.ArrayNode(all(array.elements()), array.type());
       case RowConstructor row -> new ListNodes.RowNode(all(row.fields()), row.type());
     };
+  }
+
+  private CompiledExpression once(Expression source, CompiledExpression node) {
+    return OnceNode.isSteady(source)
+            && !(callsRoutinesPerRow && Evaluator.callsMutableRoutine(source))
+        ? new OnceNode(node)
+        : node;
   }
 
   private CompiledExpression[] all(List<Expression> expressions) {

@@ -192,4 +192,8 @@ public interface EvaluationContext {
     return new SqlException(
         SqlState.FEATURE_NOT_SUPPORTED, what + " is not available outside of a session");
   }
+
+  /// Precedes all that has an effect, or another result each time. A sub-query that gets here is
+  /// neither tried ahead of its turn nor answered from an earlier result.
+  default void beforeVolatileCall() {}
 }

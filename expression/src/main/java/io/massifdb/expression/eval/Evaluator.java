@@ -1,6 +1,8 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.vector.Batch;
 
 /// Turns expressions into [CompiledExpression]s: a tree of kernels for the frequent operators on
@@ -9,12 +11,31 @@ public final class Evaluator {
   private Evaluator() {}
 
   public static CompiledExpression compile(Expression expression) {
-    return new Compiler().compile(expression);
+    return new Compiler(false).compile(expression);
+  }
+
+  /// For a value that is stored or shown. Unlike a condition, it calls a stable routine for each
+  /// row.
+  public static CompiledExpression compileResult(Expression expression) {
+    return new Compiler(true).compile(expression);
   }
 
   /// The value of an expression without columns, for constant folding and DEFAULTs.
   public static @org.jspecify.annotations.Nullable Object evaluateConstant(
       Expression expression, EvaluationContext context) {
     return compile(expression).evaluate(new Batch(1), context).get(0);
+  }
+
+  /// Whether the expression calls a routine that is not immutable, in the check of a domain too.
+  /// Nothing enforces STABLE, so each row's result comes from a call of its own.
+  public static boolean callsMutableRoutine(Expression expression) {
+    return switch (expression) {
+      case Expression.Call call
+          when RoutineFunctions.idOf(call.function()) != 0
+              && (call.function().isStable() || call.function().isVolatile()) ->
+          true;
+      case Expression.Cast cast when RoutineFunctions.areCalledBy(cast.type()) -> true;
+      default -> Each.any(expression.children(), Evaluator::callsMutableRoutine);
+    };
   }
 }

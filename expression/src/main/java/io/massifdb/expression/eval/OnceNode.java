@@ -10,16 +10,12 @@ import org.jspecify.annotations.Nullable;
 final class OnceNode extends CompiledExpression {
   private final CompiledExpression expression;
 
-  private OnceNode(CompiledExpression expression) {
+  OnceNode(CompiledExpression expression) {
     super(expression.type());
     this.expression = expression;
   }
 
-  /// The node itself when it reads columns or gives something else each time.
-  static CompiledExpression wrap(Expression source, CompiledExpression node) {
-    return isSteady(source) ? new OnceNode(node) : node;
-  }
-
+  /// False when it reads columns or gives something else each time.
   static boolean isSteady(Expression source) {
     return switch (source) {
       case Expression.Column _, Expression.Bound _ -> false;

@@ -31,10 +31,9 @@ public final class RoutineFunctions {
     Function.Implementation code =
         switch (kind) {
           case SCALAR ->
-              (Function.Scalar) (values, site) -> site.context().routines().call(id, values, site);
+              (Function.Scalar) (values, site) -> port(site, flags).call(id, values, site);
           case SET_RETURNING ->
-              (Function.SetReturning)
-                  (values, site) -> site.context().routines().rows(id, values, site);
+              (Function.SetReturning) (values, site) -> port(site, flags).rows(id, values, site);
           case AGGREGATE ->
               (Function.Aggregate)
                   (types, type, context) ->
@@ -52,6 +51,13 @@ public final class RoutineFunctions {
         flags,
         code,
         new Function.Origin.Routine(id, name));
+  }
+
+  private static RoutinePort port(Function.CallSite site, Set<Flag> flags) {
+    if (flags.contains(Flag.VOLATILE)) {
+      site.context().beforeVolatileCall();
+    }
+    return site.context().routines();
   }
 
   /// 0 for a built-in function.

@@ -105,7 +105,11 @@ public final class TableReads {
     List<Expression> early = new ArrayList<>();
     List<Expression> late = new ArrayList<>();
     for (Expression conjunct : rest) {
-      (AccessPaths.covers(table, index, conjunct) ? early : late).add(conjunct);
+      // A locked row is tested again, and a volatile call must be made once.
+      (AccessPaths.covers(table, index, conjunct) && !ExpressionTree.isVolatile(conjunct)
+              ? early
+              : late)
+          .add(conjunct);
     }
     return rows(read, directRead(read.keysWhere(early), index, spans, early, reverse), late);
   }

@@ -128,8 +128,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
   protected RelNode rewrite(SingleRel node) {
     Lowering lowering = new Lowering(node);
     if (node instanceof Project project) {
-      List<RexNode> results = new ArrayList<>(project.getProjects());
-      results.replaceAll(result -> lowering.lower(result, null));
+      List<RexNode> results = lowering.lowerAll(project.getProjects(), null);
       return LogicalProject.create(
           lowering.rows, List.of(), results, project.getRowType(), lowering.variables);
     }
@@ -141,6 +140,8 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
 
     Guard reached = new Guard(null, lowering.builder.makeLiteral(true));
     conjuncts.replaceAll(it -> lowering.lower(it, others && isTestedLast(it) ? reached : null));
+    conjuncts.replaceAll(
+        it -> RexUtil.removeNullabilityCast(lowering.builder.getTypeFactory(), it));
     return Trees.typed(
         Trees.filter(lowering.rows, conjuncts, lowering.variables),
         node.getRowType().getFieldList());
@@ -205,9 +206,26 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
       if (guards(call)) {
         return choice(call, guard);
       }
-      List<RexNode> operands = new ArrayList<>(call.operands);
-      operands.replaceAll(operand -> lower(operand, guard));
-      return call.clone(call.getType(), operands);
+      return call.clone(call.getType(), lowerAll(call.operands, guard));
+    }
+
+    /// From left to right: a volatile call before a volatile sub-query becomes a column first.
+    List<RexNode> lowerAll(List<RexNode> expressions, @Nullable Guard guard) {
+      int last = expressions.size() - 1;
+      while (last > 0
+          && !Trees.anyPart(
+              expressions.get(last),
+              it -> it instanceof RexSubQuery && Volatility.isVolatile(it))) {
+        last--;
+      }
+      List<RexNode> lowered = new ArrayList<>();
+      for (RexNode expression : expressions) {
+        RexNode value = lower(expression, guard);
+        boolean precedes =
+            lowered.size() < last && Volatility.isVolatile(value) && !RexOver.containsOver(value);
+        lowered.add(precedes ? Trees.typed(builder, column(value, guard), value.getType()) : value);
+      }
+      return lowered;
     }
 
     /// The body of a LET over columns, since a guard cannot take its values along.

@@ -30,12 +30,14 @@ final class ConflictQuery {
   static PhysicalPlan of(
       ConflictUpdate update, Project values, TableLayout table, QueryPlanner queries) {
     int count = update.assignedColumnIds().size();
-    PhysicalPlan assigned = queries.planForOneRow(part(values, 0, count));
+    PhysicalPlan assigned = queries.planForOneRow(part(values, values.getInput(), 0, count));
     if (!update.condition()) {
       return newRow(assigned, 0, update, table);
     }
     // The values are not computed for a row that the condition spares: they might fail.
-    PhysicalPlan condition = queries.planForOneRow(part(values, count, count + 1));
+    RelNode row =
+        values.getInput() instanceof Project queried ? queried.getInput() : values.getInput();
+    PhysicalPlan condition = queries.planForOneRow(part(values, row, count, count + 1));
     PhysicalPlan passed =
         new Compute(condition.columns(), condition, new Column(0, SqlType.BOOLEAN), null);
     List<OutputColumn> columns = new ArrayList<>(passed.columns());
@@ -44,9 +46,9 @@ final class ConflictQuery {
         new Apply(columns, passed, assigned, JoinKind.INNER, UNREAD, null), 1, update, table);
   }
 
-  private static RelNode part(Project all, int from, int to) {
+  private static RelNode part(Project all, RelNode input, int from, int to) {
     return LogicalProject.create(
-        all.getInput(),
+        input,
         List.of(),
         all.getProjects().subList(from, to),
         all.getRowType().getFieldNames().subList(from, to),

@@ -30,7 +30,12 @@ public final class ConflictRow extends AbstractRelNode {
   /// The same expressions over the row.
   static Project beneath(Project values, IntUnaryOperator places) {
     return (Project)
-        values.copy(values.getTraitSet(), List.of(new ConflictRow(values.getInput(), places)));
+        values.copy(
+            values.getTraitSet(),
+            List.of(
+                values.getInput() instanceof Project below
+                    ? beneath(below, places)
+                    : new ConflictRow(values.getInput(), places)));
   }
 
   public Piece piece() {

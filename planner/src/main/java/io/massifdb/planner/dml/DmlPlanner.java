@@ -342,7 +342,7 @@ public final class DmlPlanner {
                 ? existing.applyAsInt(column)
                 : excluded.applyAsInt(column - publicWidth);
     Project project = update.values().values();
-    if (RexUtil.SubQueryFinder.containsSubQuery(project)) {
+    if (RexUtil.SubQueryFinder.containsSubQuery(project) || project.getInput() instanceof Project) {
       Project overRow = ConflictRow.beneath(project, places);
       return new Conflict.Query(ConflictQuery.of(update, overRow, table, queries));
     }

@@ -1,6 +1,7 @@
 package io.massifdb.planner.translate;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -18,7 +19,8 @@ public final class Computes {
     return switch (input) {
       case IndexScan scan
           when scan.projections().isEmpty()
-              && projections.stream().allMatch(ExpressionTree::isPushable) ->
+              && projections.stream().allMatch(ExpressionTree::isPushable)
+              && projections.stream().noneMatch(Evaluator::callsMutableRoutine) ->
           new IndexScan(
               columns,
               scan.tableName(),

@@ -11,6 +11,7 @@ import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Window;
@@ -150,7 +151,21 @@ final class WindowTranslator {
     for (int i = output.size(); i < columns.size(); i++) {
       output.add(new OutputColumn("window" + i, columns.get(i).type()));
     }
-    return Computes.create(output, input.plan(), columns);
+    return Computes.create(
+        output,
+        Each.any(columns, ExpressionTree::isVolatile) ? inWindowOrder() : input.plan(),
+        columns);
+  }
+
+  /// Volatile arguments are computed in the order of the first window, if its keys are columns.
+  private PhysicalPlan inWindowOrder() {
+    Frame frame = windows.keySet().iterator().next();
+    List<SortKey> keys =
+        new ArrayList<>(Each.map(frame.partition(), it -> new SortKey(it, false, false)));
+    keys.addAll(frame.order());
+    return keys.isEmpty() || Each.any(keys, it -> it.column() >= input.width())
+        ? input.plan()
+        : new PhysicalPlan.Sort(input.plan(), keys);
   }
 
   private void collect(RexOver over) {
@@ -185,6 +200,9 @@ final class WindowTranslator {
         new RexShuttle() {
           @Override
           public RexNode visitCall(RexCall call) {
+            if (call.getOperator().equals(Operators.OCCURRENCE)) {
+              return call.getOperands().getFirst().accept(this);
+            }
             if (call.getOperator().equals(Operators.FILTERED)) {
               filter.add(call.getOperands().get(1));
               return call.getOperands().getFirst();
@@ -201,9 +219,9 @@ final class WindowTranslator {
             : AggregateOperator.routineOf(over.getOperator());
     if (resolved == null) {
       convertShifted(name, arguments, type);
-      return new WindowCall(name, null, Each.map(arguments, this::column), null, type);
+      return new WindowCall(name, null, Each.map(arguments, this::argument), null, type);
     }
-    List<Integer> converted = Each.map(Calls.cast(arguments, resolved.arguments()), this::column);
+    List<Integer> converted = Each.map(Calls.cast(arguments, resolved.arguments()), this::argument);
     return new WindowCall(
         name,
         resolved.function(),
@@ -219,7 +237,7 @@ final class WindowTranslator {
           SqlState.DATATYPE_MISMATCH,
           "argument of FILTER must be type boolean, not type " + condition.type());
     }
-    return column(condition);
+    return argument(condition);
   }
 
   /// The value and the default of LAG and LEAD get their common type.
@@ -237,6 +255,15 @@ final class WindowTranslator {
 
   private Expression translate(RexNode node) {
     return input.map(rex.translate(node, inputTypes));
+  }
+
+  /// Window functions share their keys, but not a volatile argument.
+  private int argument(Expression expression) {
+    if (!ExpressionTree.isVolatile(expression)) {
+      return column(expression);
+    }
+    columns.add(expression);
+    return columns.size() - 1;
   }
 
   private int column(Expression expression) {

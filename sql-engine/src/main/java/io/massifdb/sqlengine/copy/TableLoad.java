@@ -39,7 +39,8 @@ public final class TableLoad implements AutoCloseable {
     this.inserter = new BatchInserter((PhysicalPlan.Mutation) statement.plan());
     this.unchecked = new ReferenceEvents(executor.triggers());
     ingesting =
-        statement.plan() instanceof PhysicalPlan.Insert insert && executor.bulk().mayIngest(insert)
+        statement.plan() instanceof PhysicalPlan.Insert insert
+                && executor.mayIngest(insert, statement)
             ? executor.beginInsert(statement)
             : null;
   }
@@ -65,9 +66,9 @@ public final class TableLoad implements AutoCloseable {
       if (locate == null) {
         throw e;
       }
-      // The rows that triggers have made cannot be tested again.
+      // The rows that triggers or functions have made cannot be tested again.
       RejectedRows.Place place =
-          inserter.plan().duties().mayChangeRows()
+          inserter.plan().duties().mayChangeRows() || statement.writesRowByRow()
               ? inserter.unfinished()
               : isAboutData(e) ? inserter.rejected(batch, e, context) : null;
       throw place == null ? e : locate.apply(e, place);

@@ -81,7 +81,8 @@ public final class InternalExecutor {
         role,
         () -> {
           try (ResultCursor cursor =
-              executor.open(plan, executor.evaluation(List.of()), /* guards= */ true)) {
+              executor.open(
+                  plan.withBatchedWrites(), executor.evaluation(List.of()), /* guards= */ true)) {
             cursor.drain();
             executor.consequences(cursor.references());
             return cursor.rowCount();
@@ -109,7 +110,10 @@ public final class InternalExecutor {
 
   private long runUnwatched(PlannedStatement plan, Arguments arguments) {
     try (ResultCursor cursor =
-        executor.open(plan, executor.evaluation(arguments.values()), /* guards= */ false)) {
+        executor.open(
+            plan.withBatchedWrites(),
+            executor.evaluation(arguments.values()),
+            /* guards= */ false)) {
       cursor.drain();
       return cursor.rowCount();
     }

@@ -21,6 +21,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.OwnerWork;
@@ -105,7 +106,8 @@ public final class PlanExecutor {
   }
 
   public RowSpool spool(List<SqlType> types) {
-    return new RowSpool(types, context(evaluation(List.of()), null, false));
+    return new RowSpool(
+        types, context(EvaluationOrder.BATCHES, evaluation(List.of()), null, false));
   }
 
   public BulkLoads bulk() {
@@ -197,10 +199,10 @@ public final class PlanExecutor {
   public ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
     if (plan.plan() instanceof PhysicalPlan.Insert insert
         && !(insert.input() instanceof PhysicalPlan.Values)) {
-      return Executor.execute(insert, beginInsert(insert, plan.tables(), evaluation, guards));
+      return Executor.execute(insert, beginInsert(insert, plan, evaluation, guards));
     }
     beginStatement(plan);
-    return Executor.execute(plan.plan(), context(evaluation, null, guards));
+    return Executor.execute(plan.plan(), context(plan.order(), evaluation, null, guards));
   }
 
   /**
@@ -219,7 +221,7 @@ public final class PlanExecutor {
     } else {
       transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
     }
-    return Executor.execute(plan.plan(), context(evaluation, null, false), rows);
+    return Executor.execute(plan.plan(), context(plan.order(), evaluation, null, false), rows);
   }
 
   /** Opens an INSERT whose writes and checks are only recorded. */
@@ -229,7 +231,8 @@ public final class PlanExecutor {
     requireWritable(plan);
     session.statement().runs(plan.plan());
     transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
-    return Executor.execute(plan.plan(), context(evaluation, null, false).withData(writes));
+    return Executor.execute(
+        plan.plan(), context(plan.order(), evaluation, null, false).withData(writes));
   }
 
   /** Runs a statement. One that others follow does not leave its checks to the commit. */
@@ -245,25 +248,33 @@ public final class PlanExecutor {
   /** Begins a statement that keeps a constraint. */
   ExecutionContext beginGuarding(PlannedStatement plan, List<@Nullable Object> parameters) {
     beginStatement(plan);
-    return context(evaluation(parameters), null, true);
+    return context(plan.order(), evaluation(parameters), null, true);
   }
 
   /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
   public ExecutionContext beginInsert(PlannedStatement plan) {
     if (plan.plan() instanceof PhysicalPlan.Insert insert) {
-      return beginInsert(insert, plan.tables(), evaluation(List.of()), false);
+      return beginInsert(insert, plan, evaluation(List.of()), false);
     }
     beginStatement(plan);
-    return context(evaluation(List.of()), null, false);
+    return context(plan.order(), evaluation(List.of()), null, false);
+  }
+
+  /** Ingested rows appear only at the end, too late for a function that looks for them. */
+  public boolean mayIngest(PhysicalPlan.Insert insert, PlannedStatement plan) {
+    return !plan.writesRowByRow() && bulk.mayIngest(insert);
   }
 
   private ExecutionContext beginInsert(
-      PhysicalPlan.Insert insert, Set<Long> tables, EvaluationContext evaluation, boolean guards) {
-    boolean ingests = bulk.mayIngest(insert);
+      PhysicalPlan.Insert insert,
+      PlannedStatement plan,
+      EvaluationContext evaluation,
+      boolean guards) {
+    boolean ingests = mayIngest(insert, plan);
     long target = insert.table().tableId();
     beginStatement(
-        tables, table -> table == target ? TableMode.ROW_EXCLUSIVE : TableMode.ACCESS_SHARE);
-    ExecutionContext context = context(evaluation, null, guards);
+        plan.tables(), table -> table == target ? TableMode.ROW_EXCLUSIVE : TableMode.ACCESS_SHARE);
+    ExecutionContext context = context(plan.order(), evaluation, null, guards);
     return ingests
         ? context.withData(bulk.load(insert, context.data(), context.memory(), evaluation))
         : context;
@@ -284,7 +295,10 @@ public final class PlanExecutor {
   }
 
   private ExecutionContext context(
-      EvaluationContext evaluation, @Nullable PlanProfile profile, boolean guards) {
+      EvaluationOrder order,
+      EvaluationContext evaluation,
+      @Nullable PlanProfile profile,
+      boolean guards) {
     boolean alone =
         transaction.status() == SessionTransaction.Status.IMPLICIT
             && !followed
@@ -298,7 +312,8 @@ public final class PlanExecutor {
         services.planner().systemTables(),
         resources::systemContext,
         profile,
-        new ReferenceEvents(triggers));
+        new ReferenceEvents(triggers),
+        order);
   }
 
   /**
@@ -333,7 +348,7 @@ public final class PlanExecutor {
   /** The one value of a query that reads no table, computed within the running statement. */
   public @Nullable Object compute(PlannedStatement plan, List<@Nullable Object> parameters) {
     try (ResultCursor cursor =
-        Executor.execute(plan.plan(), context(evaluation(parameters), null, false))) {
+        Executor.execute(plan.plan(), context(plan.order(), evaluation(parameters), null, false))) {
       return Objects.requireNonNull(cursor.next()).get(0, 0);
     }
   }
@@ -359,7 +374,8 @@ public final class PlanExecutor {
     requireRights(plan);
     requireWritable(plan);
     Transaction open = beginStatement(plan);
-    ExecutionContext context = context(evaluation(arguments.values()), profile, false);
+    ExecutionContext context =
+        context(plan.order(), evaluation(arguments.values()), profile, false);
     open.observe(profile::add);
     try {
       try (ResultCursor cursor = Executor.execute(plan.plan(), context)) {

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.nested;
 
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /** One run of a query or of DML inside a routine. */
 final class NestedQuery {
   private static final int RETRIES_MAX = 100;
+  private static final int FIRST_LOOP_ROWS = 10;
+  private static final int LOOP_ROWS = 50;
 
   private final PlanExecutor executor;
   private final SessionTransaction transaction;
@@ -51,7 +54,12 @@ final class NestedQuery {
     boolean pauses = sink.pause() == RowSink.Pause.STATEMENTS && !invocation.readOnly;
     try (ResultCursor cursor = open();
         StatementView view = pauses ? transaction.open().suspendStatement(false) : null) {
-      deliver(() -> next(cursor, view), sink);
+      Supplier<@Nullable Batch> rows = () -> next(cursor, view);
+      boolean prefetches =
+          sink.pause() == RowSink.Pause.STATEMENTS
+              && !invocation.mayCommit
+              && plan.order().isRowByRow(plan.plan());
+      deliver(prefetches ? () -> prefetch(rows) : rows, sink);
       return outcome(delivered, "SELECT " + delivered);
     }
   }
@@ -90,6 +98,21 @@ final class NestedQuery {
         undo.run();
       }
     }
+  }
+
+  /** A FOR loop computes as many rows ahead of its body as PostgreSQL's does in a function. */
+  private @Nullable Batch prefetch(Supplier<@Nullable Batch> source) {
+    BatchBuilder rows = new BatchBuilder(plan.types());
+    while (rows.size() < (delivered == 0 ? FIRST_LOOP_ROWS : LOOP_ROWS)) {
+      Batch batch = source.get();
+      if (batch == null) {
+        break;
+      }
+      for (int i = 0; i < batch.size(); i++) {
+        rows.append(batch.columns(), batch.row(i));
+      }
+    }
+    return rows.takeIfAny();
   }
 
   private void collect(ResultCursor cursor, RowSpool rows, RowSink sink) {

@@ -6,6 +6,7 @@ import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.bind.Access;
 import java.util.Collections;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param tables that it may read or write
  * @param accesses what whoever runs it must be allowed to do
  * @param plainReads where it may take speculative locks
+ * @param order which nodes work row by row
  */
 public record PlannedStatement(
     PhysicalPlan plan,
@@ -37,7 +39,8 @@ public record PlannedStatement(
     List<SqlType> types,
     Set<Long> tables,
     List<Access> accesses,
-    PlainReads plainReads) {
+    PlainReads plainReads,
+    EvaluationOrder order) {
   public PlannedStatement {
     accesses = List.copyOf(accesses);
     tables = Collections.unmodifiableSortedSet(new TreeSet<>(tables));
@@ -53,20 +56,33 @@ public record PlannedStatement(
     if (catalogVersion == catalog.version()) {
       return this;
     }
-    return dependencies.holdIn(catalog)
-        ? new PlannedStatement(
-            plan,
-            columns,
-            parameterTypes,
-            readOnly,
-            catalog.version(),
-            dependencies,
-            pointWrite,
-            types,
-            tables,
-            accesses,
-            plainReads)
-        : null;
+    return dependencies.holdIn(catalog) ? with(catalog.version(), order) : null;
+  }
+
+  /** See {@link EvaluationOrder#withBatchedWrites}. */
+  public PlannedStatement withBatchedWrites() {
+    return with(catalogVersion, order.withBatchedWrites());
+  }
+
+  /** Such a statement takes no short way around the operators that write. */
+  public boolean writesRowByRow() {
+    return plan instanceof PhysicalPlan.Mutation && order.isRowByRow(plan);
+  }
+
+  private PlannedStatement with(long version, EvaluationOrder newOrder) {
+    return new PlannedStatement(
+        plan,
+        columns,
+        parameterTypes,
+        readOnly,
+        version,
+        dependencies,
+        pointWrite,
+        types,
+        tables,
+        accesses,
+        plainReads,
+        newOrder);
   }
 
   /** Whether it meets row-level security, and so holds only for the role that it was made for. */

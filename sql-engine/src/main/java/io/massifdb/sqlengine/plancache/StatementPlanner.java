@@ -19,8 +19,10 @@ import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;
+import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.plpgsql.RoutineEffects;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
@@ -32,6 +34,7 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -101,6 +104,11 @@ public final class StatementPlanner {
       Planner planner) {
     Binder.Bound bound = planner.binder(context).bind(parsed.statement());
     PhysicalPlan plan = planner.plan(bound.statement(), context.catalog(), statistics);
+    EvaluationOrder order =
+        EvaluationOrder.of(
+            plan,
+            new RoutineEffects(context.catalog(), context.databaseId(), context.searchPath()),
+            parsed.statement() instanceof Statement.DeclareCursor);
     // Constant folding swallows errors, a cancel too: such a plan must not reach the cache.
     Work.checkpoint();
     List<Column> columns = columns(bound.statement(), plan, context.catalog());
@@ -117,7 +125,8 @@ public final class StatementPlanner {
         Each.map(columns, Column::type),
         dependencies.tables(),
         bound.accesses(),
-        readOnly ? PlainReads.of(plan) : PlainReads.NONE);
+        readOnly ? PlainReads.of(plan) : PlainReads.NONE,
+        order);
   }
 
   /** A condition over a value of the type, which it calls VALUE; the value is column 0. */

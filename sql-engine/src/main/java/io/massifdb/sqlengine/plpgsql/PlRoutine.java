@@ -31,6 +31,7 @@ public final class PlRoutine implements CompiledRoutine {
   private final RoutineInstance instance;
   private final RoutineDescriptor routine;
   private final Body body;
+  private final Program.Returns returns;
   private final NestedStatements.Mode mode;
 
   /** The slots of the output parameters. */
@@ -41,21 +42,26 @@ public final class PlRoutine implements CompiledRoutine {
     this.instance = instance;
     this.routine = instance.routine();
     this.mode = mode(routine);
+    this.returns = returns(routine);
     for (int slot = 0; slot < routine.parameters().size(); slot++) {
       if (routine.parameters().get(slot).mode().isOutput()) {
         outputs.add(slot);
       }
     }
+    this.body = language.parse(routine.body().source(), heading(routine), routine.signature());
+  }
+
+  static Program.Heading heading(RoutineDescriptor routine) {
     List<String> specials =
-        isTrigger() ? TriggerVariables.NAMES : isPolymorphic() ? List.of("$0") : List.of();
-    Program.Heading heading =
-        new Program.Heading(
-            routine.name(),
-            Each.map(routine.parameters(), RoutineParameter::name),
-            specials,
-            returns(),
-            routine.returnsSet());
-    this.body = language.parse(routine.body().source(), heading, routine.signature());
+        isTrigger(routine)
+            ? TriggerVariables.NAMES
+            : isPolymorphic(routine) ? List.of("$0") : List.of();
+    return new Program.Heading(
+        routine.name(),
+        Each.map(routine.parameters(), RoutineParameter::name),
+        specials,
+        returns(routine),
+        routine.returnsSet());
   }
 
   private static NestedStatements.Mode mode(RoutineDescriptor routine) {
@@ -71,26 +77,30 @@ public final class PlRoutine implements CompiledRoutine {
     return mayCommit ? NestedStatements.Mode.NON_ATOMIC : NestedStatements.Mode.ATOMIC;
   }
 
-  private boolean isTrigger() {
+  private static boolean isTrigger(RoutineDescriptor routine) {
     return routine.result().kind() == TypeKind.TRIGGER;
   }
 
-  private boolean isPolymorphic() {
-    return outputs.isEmpty() && routine.result().kind().isPolymorphic();
+  private static boolean isPolymorphic(RoutineDescriptor routine) {
+    return !hasOutputs(routine) && routine.result().kind().isPolymorphic();
   }
 
-  private Program.Returns returns() {
+  private static boolean hasOutputs(RoutineDescriptor routine) {
+    return Each.any(routine.parameters(), it -> it.mode().isOutput());
+  }
+
+  private static Program.Returns returns(RoutineDescriptor routine) {
     if (routine.kind() == RoutineDescriptor.Kind.PROCEDURE) {
       return Program.Returns.PROCEDURE;
     }
-    return !outputs.isEmpty()
+    return hasOutputs(routine)
         ? Program.Returns.OUTPUTS
         : routine.result().kind() == TypeKind.VOID ? Program.Returns.VOID : Program.Returns.VALUE;
   }
 
   /** The types of the declarations must exist. */
   void validate() {
-    if (isTrigger() && !routine.parameters().isEmpty()) {
+    if (isTrigger(routine) && !routine.parameters().isEmpty()) {
       throw new SqlException(
           new SqlState("42P13"),
           "trigger functions cannot have declared arguments",
@@ -107,7 +117,7 @@ public final class PlRoutine implements CompiledRoutine {
 
   @Override
   public @Nullable Object call(@Nullable Object[] arguments) {
-    if (isTrigger()) {
+    if (isTrigger(routine)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "trigger functions can only be called as triggers");
     }
@@ -117,7 +127,7 @@ public final class PlRoutine implements CompiledRoutine {
         frame -> {
           enter(frame, arguments);
           Datum returned = new Interpreter(frame, null).run();
-          if (returns() != Program.Returns.VALUE) {
+          if (returns != Program.Returns.VALUE) {
             return outputs.isEmpty() ? "" : outputs(frame);
           }
           Datum value = required(returned, "function");
@@ -169,7 +179,7 @@ public final class PlRoutine implements CompiledRoutine {
       boolean given = routine.parameters().get(slot).mode().isInput();
       frame.define(slot, new Datum(given ? arguments[input++] : null, types.get(slot)));
     }
-    if (isPolymorphic()) {
+    if (isPolymorphic(routine)) {
       frame.define(types.size(), new Datum(null, instance.result()));
     }
   }

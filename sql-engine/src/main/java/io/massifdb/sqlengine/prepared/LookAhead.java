@@ -178,6 +178,7 @@ final class LookAhead {
   private boolean addReads(
       PlannedStatement plan, List<@Nullable Object> parameters, List<KeyRead> reads) {
     if (!PipelinedPlans.hasKnownKeys(plan.plan())
+        || plan.writesRowByRow()
         || (!plan.readOnly() && transaction.isReadOnly())) {
       return false;
     }

@@ -56,7 +56,7 @@ final class Pipeline {
         Supplier<PlannedStatement> planner = () -> executor.plans().of(portal.statement(), parsed);
         PlannedStatement plan =
             transaction.followsCatalog() ? executor.admit(planner.get(), planner) : planner.get();
-        if (mayBePostponed(plan.plan())) {
+        if (!plan.writesRowByRow() && mayBePostponed(plan.plan())) {
           inserts.add(portal, plan, begins);
           return;
         }

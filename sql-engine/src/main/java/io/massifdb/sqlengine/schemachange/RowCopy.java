@@ -87,7 +87,7 @@ final class RowCopy {
   }
 
   private void copy(PlannedStatement query, PlannedStatement insert, EvaluationContext evaluation) {
-    try (TableLoad load = new TableLoad(executor, insert);
+    try (TableLoad load = new TableLoad(executor, insert.withBatchedWrites());
         ResultCursor rows = executor.open(query, evaluation, /* guards= */ true)) {
       for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
         load.add(batch);

@@ -27,6 +27,9 @@ public final class Operators {
   /// `sum(x) FILTER (WHERE c) OVER (…)` is `sum(FILTERED(x, c)) OVER (…)`.
   public static final SqlOperator FILTERED = new NamedOperator("FILTERED");
 
+  /// `OCCURRENCE(x, n)` is x. The number keeps equal window functions of a volatile x apart.
+  public static final SqlOperator OCCURRENCE = new NamedOperator("OCCURRENCE");
+
   /// GROUPING as an integer, where Calcite's is a bigint.
   public static final SqlAggFunction GROUPING = new Grouping();
 

@@ -107,7 +107,8 @@ public final class ApplyOperator implements Operator {
   @Override
   public @Nullable Batch next(int wanted) {
     BatchBuilder builder = new BatchBuilder(types);
-    while (!builder.isFull() && builder.size() < Math.max(1, wanted) && hasLeftRow(wanted)) {
+    int enough = context.isRowByRow(plan) ? 1 : Math.max(1, wanted);
+    while (!builder.isFull() && builder.size() < enough && hasLeftRow(wanted)) {
       outer.checkCancelled();
       if (next == groupEnd) {
         beginGroup();
@@ -119,7 +120,10 @@ public final class ApplyOperator implements Operator {
 
   private boolean hasLeftRow(int wanted) {
     if (next == rows.size()) {
-      Batch batch = left.next(trials == null ? 1 : Math.min(groupRows, wanted), ALL);
+      Batch batch =
+          left.next(
+              trials == null || context.isRowByRow(plan.left()) ? 1 : Math.min(groupRows, wanted),
+              ALL);
       rows = batch == null ? new Batch(0) : batch;
       next = 0;
       groupEnd = 0;

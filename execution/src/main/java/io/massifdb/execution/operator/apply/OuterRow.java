@@ -40,7 +40,8 @@ public final class OuterRow extends ScopedEvaluation {
   }
 
   @Override
-  protected void beforeVolatileCall() {
+  public void beforeVolatileCall() {
+    super.beforeVolatileCall();
     volatileCalls++;
   }
 

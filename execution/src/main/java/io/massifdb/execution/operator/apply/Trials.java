@@ -44,7 +44,7 @@ final class Trials {
     this.evaluation =
         new ScopedEvaluation(outer) {
           @Override
-          protected void beforeVolatileCall() {
+          public void beforeVolatileCall() {
             throw new TrialEnded();
           }
 

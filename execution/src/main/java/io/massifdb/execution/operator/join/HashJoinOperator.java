@@ -37,7 +37,8 @@ final class HashJoinOperator extends PairingOperator {
   private boolean rightIsUnique;
   private long reservedBytes;
 
-  HashJoinOperator(HashJoin plan, Operator left, Operator right, ExecutionContext context) {
+  HashJoinOperator(
+      HashJoin plan, Operator left, Operator right, boolean rowByRow, ExecutionContext context) {
     super(
         plan.kind(),
         left,
@@ -45,6 +46,7 @@ final class HashJoinOperator extends PairingOperator {
         right,
         plan.right().types(),
         plan.condition(),
+        rowByRow,
         context);
     this.plan = plan;
     this.context = context;

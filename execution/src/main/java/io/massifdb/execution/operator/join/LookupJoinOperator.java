@@ -134,13 +134,17 @@ public final class LookupJoinOperator implements Operator {
       endGroup();
       Batch rows =
           halves.isEmpty()
-              ? groups.next(Math.min(groupRows, wanted), wanted)
+              ? groups.next(
+                  context.isRowByRow(plan.input()) ? 1 : Math.min(groupRows, wanted), wanted)
               : halves.removeFirst();
       if (rows == null) {
         return null;
       }
       context.evaluation().checkCancelled();
-      if (fetcher != null && rows.size() <= RowFetcher.ROWS_MAX && plan.kind() == JoinKind.INNER) {
+      if (fetcher != null
+          && rows.size() <= RowFetcher.ROWS_MAX
+          && plan.kind() == JoinKind.INNER
+          && !context.isRowByRow(plan)) {
         groupRows = growth();
         Batch pairs = fetcher.pairs(rows);
         if (pairs.size() > 0) {
@@ -164,7 +168,7 @@ public final class LookupJoinOperator implements Operator {
 
   private HashJoinOperator join() {
     if (join == null) {
-      join = new HashJoinOperator(matching(plan), group, group, context);
+      join = new HashJoinOperator(matching(plan), group, group, context.isRowByRow(plan), context);
     }
     return join;
   }

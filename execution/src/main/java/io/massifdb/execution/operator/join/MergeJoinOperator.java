@@ -44,6 +44,7 @@ public final class MergeJoinOperator extends PairingOperator {
         right,
         plan.right().types(),
         plan.condition(),
+        context.isRowByRow(plan),
         context);
     this.plan = plan;
     this.context = context;

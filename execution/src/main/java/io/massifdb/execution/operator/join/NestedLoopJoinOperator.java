@@ -19,6 +19,7 @@ public final class NestedLoopJoinOperator extends PairingOperator {
         right,
         plan.right().types(),
         plan.condition(),
+        context.isRowByRow(plan),
         context);
   }
 

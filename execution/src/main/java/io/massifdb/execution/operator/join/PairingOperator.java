@@ -5,6 +5,7 @@ import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.type.SqlType;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// them, a batch of pairs at a time, and delivers what the kind of join asks for.
 abstract class PairingOperator implements Operator {
   private final JoinKind kind;
+  private final int pairsMax;
   private final Operator left;
   private final Operator rightInput;
   private final List<SqlType> leftTypes;
@@ -44,9 +46,11 @@ abstract class PairingOperator implements Operator {
       Operator rightInput,
       List<SqlType> rightTypes,
       @Nullable Expression condition,
+      boolean rowByRow,
       ExecutionContext context) {
     this.kind = kind;
-    this.left = left;
+    this.left = rowByRow ? new SingleRows(left) : left;
+    this.pairsMax = rowByRow ? 1 : Batch.CAPACITY;
     this.rightInput = rightInput;
     this.leftTypes = leftTypes;
     this.rightTypes = rightTypes;
@@ -141,10 +145,10 @@ abstract class PairingOperator implements Operator {
       leftBatch = null;
       return rest(batch);
     }
-    int[] lefts = new int[Batch.CAPACITY];
-    int[] rights = new int[Batch.CAPACITY];
+    int[] lefts = new int[pairsMax];
+    int[] rights = new int[pairsMax];
     int count = 0;
-    while (leftIndex < batch.size() && count < Batch.CAPACITY) {
+    while (leftIndex < batch.size() && count < pairsMax) {
       int candidate = isDecided(leftIndex) ? -1 : nextCandidate(leftIndex, lastCandidate);
       if (candidate < 0) {
         leftIndex++;

@@ -86,7 +86,8 @@ public final class SpillingHashJoin implements Operator {
     }
     if (overflow == null) {
       restrictLeft(rows);
-      HashJoinOperator inMemory = new HashJoinOperator(plan, left, right, context);
+      HashJoinOperator inMemory =
+          new HashJoinOperator(plan, left, right, context.isRowByRow(plan), context);
       join = inMemory;
       inMemory.openWith(rows);
     } else {

@@ -15,13 +15,16 @@ import org.jspecify.annotations.Nullable;
 /// Fetches rows by their full key.
 public final class PointGetOperator implements Operator {
   private final PointGet plan;
+  private final int batchRows;
   private final DataAccess data;
   private final EvaluationContext context;
   private final EntryProgram entries;
   private List<Key> keys = List.of();
   private int next;
 
-  public PointGetOperator(PointGet plan, DataAccess data, EvaluationContext context) {
+  public PointGetOperator(
+      PointGet plan, int batchRows, DataAccess data, EvaluationContext context) {
+    this.batchRows = batchRows;
     this.plan = plan;
     this.data = data;
     this.context = context;
@@ -44,8 +47,7 @@ public final class PointGetOperator implements Operator {
   public @Nullable Batch next(int wanted) {
     while (next < keys.size()) {
       int end =
-          Math.min(
-              keys.size(), next + Math.min(plan.locking().locks() ? wanted : ALL, Batch.CAPACITY));
+          Math.min(keys.size(), next + Math.min(plan.locking().locks() ? wanted : ALL, batchRows));
       List<Key> chunk = keys.subList(next, end);
       next = end;
       Batch batch = fetch(chunk);

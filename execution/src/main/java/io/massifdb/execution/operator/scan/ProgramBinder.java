@@ -1,14 +1,17 @@
 package io.massifdb.execution.operator.scan;
 
+import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.program.ScanProgram;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Makes an expression ready for the journey to a range, where there is neither session nor
 /// parameter: whatever has no column in it becomes a constant.
@@ -29,11 +32,21 @@ public final class ProgramBinder {
     }
     try {
       return new Constant(Evaluator.evaluateConstant(node, context), node.type());
-    } catch (SqlException _) {
+    } catch (SqlException e) {
+      if (endsStatement(e)) {
+        throw e;
+      }
       // The error belongs to the rows that reach the expression, if there are any: it is raised
       // where it is evaluated.
-      return withBoundChildren(node);
+      return context instanceof ScopedEvaluation scope && !ScanProgram.isPushable(node)
+          ? scope.deferredErrors().standIn(e, node.type())
+          : withBoundChildren(node);
     }
+  }
+
+  /// A conflict, a lack of resources or a cancellation does not depend on the rows.
+  private static boolean endsStatement(SqlException error) {
+    return Stream.of("40", "53", "57").anyMatch(error.state().code()::startsWith);
   }
 
   private Expression withBoundChildren(Expression node) {

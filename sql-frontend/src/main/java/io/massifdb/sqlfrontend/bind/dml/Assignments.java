@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.expression.RowValues;
 import io.massifdb.sqlfrontend.bind.query.OpenQuery;
@@ -10,6 +11,7 @@ import io.massifdb.sqlfrontend.bind.query.QueryBinder;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -46,6 +48,15 @@ final class Assignments {
     this.expressions = new ExpressionBinder(scope.in(Clause.UPDATE));
     this.binding = scope.binding();
     assignments.forEach(this::add);
+    // PostgreSQL computes the values in the order of the table's columns.
+    if (values.size() > 1 && Each.any(values.values(), it -> Contents.of(it).isVolatile())) {
+      for (ColumnDescriptor column : target.table().columns()) {
+        RexNode value = values.remove(column.id());
+        if (value != null) {
+          values.put(column.id(), value);
+        }
+      }
+    }
   }
 
   /// Makes each value a column, which the caller adds to its rows.

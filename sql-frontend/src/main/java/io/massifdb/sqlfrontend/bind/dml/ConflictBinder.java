@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
@@ -21,9 +22,10 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexLiteral;
@@ -171,7 +173,9 @@ final class ConflictBinder {
   private BoundStatement.ConflictUpdate update(List<Statement.Assignment> written) {
     DmlTarget.Row excluded = target.input("excluded", scope);
     Scope both = scope.seeing(Namespace.of(existing.entry()).plus(Namespace.of(excluded.entry())));
-    Assignments assignments = new Assignments(written, target, both, UnaryOperator.identity());
+    Map<Column, RexNode> queried = new LinkedHashMap<>();
+    Assignments assignments =
+        new Assignments(written, target, both, Assignments.into(queried, scope));
     List<RexNode> values = new ArrayList<>(assignments.values());
     Expr where = conflict.where();
     boolean conditional = where != null || target.policies().apply();
@@ -192,6 +196,6 @@ final class ConflictBinder {
     }
     Rows row = Returning.input(existing.rows().columns(), excluded.rows().columns(), scope);
     return new BoundStatement.ConflictUpdate(
-        assignments.columnIds(), TableExpressions.of(row, values), conditional);
+        assignments.columnIds(), TableExpressions.of(row.extend(queried), values), conditional);
   }
 }

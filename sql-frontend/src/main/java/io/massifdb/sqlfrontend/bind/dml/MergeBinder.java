@@ -54,7 +54,12 @@ final class MergeBinder {
   ///
   /// @param columnIds that its values are for
   private record Action(
-      int number, Statement.MergeAction kind, List<Integer> columnIds, List<RexNode> values) {}
+      int number, Statement.MergeAction kind, List<Integer> columnIds, List<RexNode> values) {
+    /// The clauses that free unique keys run before those that take them.
+    int rank() {
+      return kind instanceof Statement.MergeAction.Delete ? 0 : number > 0 ? 1 : 2;
+    }
+  }
 
   private final Statement.Merge merge;
   private final Scope scope;
@@ -106,7 +111,7 @@ final class MergeBinder {
                 isMatched,
                 clauses(true, scope.seeing(both)),
                 clauses(false, scope.seeing(source.names()))));
-    actions.sort(Comparator.comparingInt(it -> Math.abs(it.number())));
+    actions.sort(Comparator.comparingInt(Action::rank));
     List<RexNode> values = old.rows().readAll();
     int width = values.size();
     values.add(action.read());

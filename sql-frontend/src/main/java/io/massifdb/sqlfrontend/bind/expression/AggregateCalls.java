@@ -173,10 +173,13 @@ final class AggregateCalls {
     }
     Scope owner = here.at(depth);
     owner.clause().require(Column.Kind.AGGREGATE, call.position());
+    int occurrence =
+        use.isVolatile() ? owner.level().occurrence(use, call.position(), owner.clause()) : 0;
     return owner
         .level()
         .aggregates()
-        .computeIfAbsent(use, _ -> owner.column(Column.Kind.AGGREGATE, name, type))
+        .computeIfAbsent(
+            use.withOccurrence(occurrence), _ -> owner.column(Column.Kind.AGGREGATE, name, type))
         .read(call.position());
   }
 

@@ -225,8 +225,10 @@ final class FunctionCalls {
       }
     }
     SqlType type = ResultColumns.type(function);
+    QueryLevel.SetUse use = new QueryLevel.SetUse(function, arguments, type, nesting);
+    int occurrence = use.isVolatile() ? scope.level().occurrence(use, position, scope.clause()) : 0;
     return sets.computeIfAbsent(
-            new QueryLevel.SetUse(function, arguments, type, nesting),
+            new QueryLevel.SetUse(function, arguments, type, nesting, occurrence),
             _ ->
                 scope.column(
                     Column.Kind.SET,

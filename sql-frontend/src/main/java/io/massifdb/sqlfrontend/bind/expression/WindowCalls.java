@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.CommonType;
 import io.massifdb.expression.type.SqlType;
@@ -11,6 +12,7 @@ import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
+import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -133,12 +135,38 @@ final class WindowCalls {
     scope.clause().require(Column.Kind.WINDOW, call.position());
     operands.forEach(
         operand -> ColumnRewriter.references(operand).forEach(WindowCalls::requireNoCall));
-    RexNode over = new Windows(scope).over(function, operands, type, requireNonNull(call.over()));
+    RexNode over =
+        new Windows(scope).over(function, numbered(operands), type, requireNonNull(call.over()));
     return scope
         .level()
         .windows()
         .computeIfAbsent(over, _ -> scope.column(Column.Kind.WINDOW, call.simpleName(), type))
         .read(call.position());
+  }
+
+  private List<RexNode> numbered(List<RexNode> operands) {
+    boolean isVolatile = Each.any(operands, it -> Contents.of(it).isVolatile());
+    int occurrence =
+        isVolatile
+            ? scope
+                .level()
+                .occurrence(List.of(call.name(), operands), call.position(), scope.clause())
+            : 0;
+    if (occurrence == 0) {
+      return operands;
+    }
+    List<RexNode> numbered = new ArrayList<>(operands);
+    RexNode first = operands.getFirst();
+    numbered.set(
+        0,
+        scope
+            .binding()
+            .rex()
+            .makeCall(
+                first.getType(),
+                Operators.OCCURRENCE,
+                List.of(first, scope.binding().integer(occurrence, SqlType.INT4))));
+    return numbered;
   }
 
   private static void requireNoCall(Column.Reference inner) {

@@ -10,11 +10,13 @@ import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.expression.SortKeys;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +43,8 @@ final class Aggregation {
   private final Binding binding;
   private final Map<RexNode, Column> keys;
   private final Map<ImmutableBitSet, Integer> counts = new TreeMap<>(ImmutableBitSet.ORDERING);
-  private final Map<RexNode, Integer> inputs = new LinkedHashMap<>();
+  private final List<RexNode> inputs = new ArrayList<>();
+  private final Map<RexNode, Integer> places = new HashMap<>();
 
   private final Set<String> taken = new HashSet<>();
   private int duplicates;
@@ -56,7 +59,12 @@ final class Aggregation {
   }
 
   private int place(RexNode input) {
-    return inputs.computeIfAbsent(input, _ -> inputs.size());
+    return places.computeIfAbsent(
+        input,
+        _ -> {
+          inputs.add(input);
+          return inputs.size() - 1;
+        });
   }
 
   Rows apply(Rows input) {
@@ -69,17 +77,22 @@ final class Aggregation {
     List<Column> columns = new ArrayList<>(keys.values());
     List<AggregateCall> calls = new ArrayList<>();
     uses.forEach((use, column) -> {
+      int before = inputs.size();
       calls.add(call(use, column));
+      // The next aggregate computes a volatile argument again.
+      inputs.subList(before, inputs.size()).stream()
+          .filter(it -> Contents.of(it).isVolatile())
+          .forEach(places::remove);
       columns.add(column);
     });
     List<String> names = new ArrayList<>();
-    for (RexNode value : inputs.keySet()) {
+    for (RexNode value : inputs) {
       Column.Reference plain = Column.referenceIn(value);
       names.add(plain == null ? "$f" + names.size() : plain.column().name());
     }
     RelNode groups =
         LogicalAggregate.create(
-            inputs.isEmpty() ? input.node() : input.project(List.copyOf(inputs.keySet()), names),
+            inputs.isEmpty() ? input.node() : input.project(inputs, names),
             List.of(),
             ImmutableBitSet.range(keys.size()),
             List.copyOf(counts.keySet()),

@@ -119,6 +119,6 @@ final class SetExpansion {
     }
     return (input == null ? Rows.one(scope) : input)
         .extend(queried)
-        .lateral(scan, JoinRelType.INNER);
+        .lateral(scan, JoinRelType.INNER, input != null && Contents.of(call).isVolatile());
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.WindowSpec;
@@ -8,28 +9,67 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.calcite.rex.RexFieldCollation;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.jspecify.annotations.Nullable;
 
 /// One SELECT, as far as its expressions must know it: the calls that it computes below them. Equal
-/// calls share a column.
+/// calls share a column, unless they are volatile.
 public final class QueryLevel {
   /// @param filter null without FILTER
+  /// @param occurrence see [QueryLevel#occurrence]
   public record AggregateUse(
       SqlAggFunction function,
       boolean distinct,
       List<RexNode> arguments,
       List<RexFieldCollation> order,
-      @Nullable RexNode filter) {}
+      @Nullable RexNode filter,
+      int occurrence) {
+
+    public AggregateUse(
+        SqlAggFunction function,
+        boolean distinct,
+        List<RexNode> arguments,
+        List<RexFieldCollation> order,
+        @Nullable RexNode filter) {
+      this(function, distinct, arguments, order, filter, 0);
+    }
+
+    public AggregateUse withOccurrence(int number) {
+      return new AggregateUse(function, distinct, arguments, order, filter, number);
+    }
+
+    public boolean isVolatile() {
+      return Stream.of(
+              arguments.stream(), order.stream().map(it -> it.left), Stream.ofNullable(filter))
+          .flatMap(it -> it)
+          .anyMatch(it -> Contents.of(it).isVolatile());
+    }
+  }
 
   /// A call of a set-returning function.
   ///
   /// @param type of a row of the set, with the names of its fields where they are known
   /// @param nesting how many sets stand inside one another in the arguments
+  /// @param occurrence see [QueryLevel#occurrence]
   public record SetUse(
-      ResolvedFunction function, List<RexNode> arguments, SqlType type, int nesting) {}
+      ResolvedFunction function,
+      List<RexNode> arguments,
+      SqlType type,
+      int nesting,
+      int occurrence) {
+
+    public SetUse(ResolvedFunction function, List<RexNode> arguments, SqlType type, int nesting) {
+      this(function, arguments, type, nesting, 0);
+    }
+
+    public boolean isVolatile() {
+      return function.function().isVolatile()
+          || Each.any(arguments, it -> Contents.of(it).isVolatile());
+    }
+  }
 
   private final int depth;
   private final List<RangeEntry> entries = new ArrayList<>();
@@ -38,8 +78,25 @@ public final class QueryLevel {
   private final Map<RexNode, Column> windows = new LinkedHashMap<>();
   private final Map<SetUse, Column> sets = new LinkedHashMap<>();
 
+  private final Map<Object, List<Integer>> volatileCalls = new HashMap<>();
+
   QueryLevel(int depth) {
     this.depth = depth;
+  }
+
+  /// Numbers equal volatile calls from 0, so that each is computed. One in ORDER BY or GROUP BY
+  /// means the item of the select list.
+  ///
+  /// @param position of the call in the text
+  public int occurrence(Object call, int position, Clause clause) {
+    if (clause == Clause.ORDER_BY || clause == Clause.GROUP_BY) {
+      return 0;
+    }
+    List<Integer> positions = volatileCalls.computeIfAbsent(call, _ -> new ArrayList<>());
+    if (!positions.contains(position)) {
+      positions.add(position);
+    }
+    return positions.indexOf(position);
   }
 
   /// How many queries are around it.

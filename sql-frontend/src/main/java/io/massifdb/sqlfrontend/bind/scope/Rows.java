@@ -121,10 +121,15 @@ public record Rows(RelNode node, List<Column> columns) {
 
   /// For each row those of the right side, which may read it.
   public Rows lateral(Rows right, JoinRelType type) {
+    return lateral(right, type, false);
+  }
+
+  /// @param repeats whether the right side runs for each row even if it does not read it
+  public Rows lateral(Rows right, JoinRelType type, boolean repeats) {
     Lowering lowering = new Lowering(this);
     RelNode bound = lowering.rewrite(right.node);
     RelNode joined =
-        lowering.correlated().isEmpty()
+        lowering.correlated().isEmpty() && !repeats
             ? join(right, node.getCluster().getRexBuilder().makeLiteral(true), type).node
             : LogicalCorrelate.create(
                 node, bound, List.of(), lowering.variable(), lowering.correlated(), type);
