@@ -107,8 +107,9 @@ public final class ColumnChanges {
           new SchemaChange.NewDefault(
               table.id(), column.name(), name + " IS DISTINCT FROM (" + sql + ")"));
     }
-    if (ConstantDefaults.isOneValue(SqlParser.parseExpression(sql).node(), context)) {
-      String missing = context.values().text(sql, column.type());
+    if (ConstantDefaults.fitsDescriptor(column.type())
+        && ConstantDefaults.isOneValue(SqlParser.parseExpression(sql).node(), context)) {
+      String missing = ConstantDefaults.value(sql, column.type(), context);
       TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
       return SchemaChange.of(
           change.catalog().with(changed.withColumn(column.id(), it -> it.withMissing(missing))));

@@ -5,8 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.tree.CurrentOf;
@@ -40,10 +38,7 @@ final class ChangePrinter {
   }
 
   static String print(Statement statement, Printer printer) {
-    if (statement instanceof Statement.Merge
-        || (statement instanceof Statement.Insert it && it.onConflict() != null)) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "this statement cannot be stored");
-    }
+
     int level = printer.layout.level();
     int ctes = printer.ctes.size();
     String text =

@@ -270,10 +270,12 @@ final class PredicatePrinter {
   }
 
   Printed quantified(Expr.QuantifiedQuery test) {
-    String word =
-        test.all()
-            ? test.symbol() + " ALL"
-            : test.symbol().equals("=") ? "IN" : test.symbol() + " ANY";
+    String symbol =
+        Conversions.isComparison(test.symbol())
+            ? test.symbol()
+            : printer.objects.extensions.operator(
+                test.symbol(), () -> List.of(conversions.converted(test.left()), SqlType.UNKNOWN));
+    String word = test.all() ? symbol + " ALL" : symbol.equals("=") ? "IN" : symbol + " ANY";
     return withQuery(test.left(), word, test.query());
   }
 

@@ -93,6 +93,7 @@ final class Assignments {
       ColumnDescriptor column = columns.get(i);
       Value value = given.get(i);
       if (value != null
+          && !target.isDefinition()
           && (column.isGenerated()
               || column.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS)) {
         throw Errors.at(

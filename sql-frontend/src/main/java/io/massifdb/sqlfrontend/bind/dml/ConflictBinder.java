@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
@@ -34,6 +35,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.NlsString;
+import org.jspecify.annotations.Nullable;
 
 /// Binds ON CONFLICT.
 final class ConflictBinder {
@@ -60,6 +62,13 @@ final class ConflictBinder {
     SqlIdentifier constraint = conflict.constraint();
     IndexDescriptor arbiter =
         constraint != null ? named(constraint) : conflict.target().isEmpty() ? null : inferred();
+    List<Statement.Assignment> update = conflict.update();
+    if (target.isDefinition()) {
+      if (constraint != null) {
+        scope.binding().resolutions().noteArbiter(conflict, requireNonNull(arbiter));
+      }
+      return new BoundStatement.ConflictClause(arbiter, update == null ? null : update(update));
+    }
     if (arbiter != null) {
       target.policies().noteRead();
     }
@@ -71,7 +80,6 @@ final class ConflictBinder {
           "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as"
               + " arbiters");
     }
-    List<Statement.Assignment> update = conflict.update();
     if (arbiter != null && arbiter.excludes() && update != null) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE,
@@ -81,8 +89,11 @@ final class ConflictBinder {
   }
 
   private IndexDescriptor named(SqlIdentifier constraint) {
+    long oid = StoredText.constraintOid(constraint.getSimple());
     return table.allIndexes().stream()
-        .filter(index -> index.constraint() && index.name().equals(constraint.getSimple()))
+        .filter(index ->
+            index.constraint()
+                && (oid != 0 ? index.oid() == oid : index.name().equals(constraint.getSimple())))
         .findFirst()
         .orElseThrow(() ->
             Errors.at(
@@ -93,7 +104,8 @@ final class ConflictBinder {
   }
 
   /// The unique index with these keys, whose predicate has no condition that the statement's lacks.
-  private IndexDescriptor inferred() {
+  /// A definition needs no such index yet, and then gets null.
+  private @Nullable IndexDescriptor inferred() {
     Scope ofTable = TableExpressions.scope(table, existing.rows().columns(), scope);
     List<Candidate> candidates = new ArrayList<>();
     for (IndexDescriptor index : table.allIndexes()) {
@@ -121,6 +133,9 @@ final class ConflictBinder {
       if (wanted.equals(candidate.keys) && given.containsAll(candidate.conditions)) {
         return candidate.index;
       }
+    }
+    if (target.isDefinition()) {
+      return null;
     }
     throw new SqlException(
         SqlState.INVALID_COLUMN_REFERENCE,

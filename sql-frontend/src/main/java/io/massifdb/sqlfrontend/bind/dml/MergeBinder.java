@@ -214,6 +214,7 @@ final class MergeBinder {
         List<@Nullable Value> given =
             InsertedRow.bind(insert.values(), new ExpressionBinder(inside.in(Clause.VALUES)));
         row.setWidth(given.size(), i -> InsertedRow.position(given.get(i)));
+        binding.resolutions().noteInsertedColumns(insert, row.named());
         List<Integer> ids = InsertedRow.written(table).stream().map(ColumnDescriptor::id).toList();
         actions.add(new Action(number, kind, ids, row.complete(row.convert(given))));
       }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
@@ -55,19 +56,7 @@ public final class Comparisons {
     List<Value> values = List.of(left, right);
     String name = symbol.equals("-") && LogPositions.are(left, right) ? "pg_wal_lsn_diff" : symbol;
     ResolvedFunction resolved = resolve(name, Value.types(values), position);
-    // Values of an extension's type bring their operators along.
-    if (resolved.arguments().getFirst().kind().category() == 'S'
-        && Extension.of(resolved.function()) == Extension.PG_TRGM
-        && !new CatalogExtensions(binding.context().catalog(), binding.context().databaseId())
-            .provides(Extension.PG_TRGM, null)) {
-      throw Errors.at(
-          position,
-          left.isUnknown() && right.isUnknown()
-              ? new SqlException(
-                  SqlState.AMBIGUOUS_FUNCTION,
-                  "operator is not unique: unknown " + name + " unknown")
-              : FunctionLibrary.undefined(name, Value.types(values)));
-    }
+    requireInstalled(resolved, Value.types(values), position);
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
     // Calcite would take the equality of areas for that of values.
     SqlOperator known =
@@ -75,6 +64,22 @@ public final class Comparisons {
     return known == null
         ? binding.call(resolved.result(), true, new ResolvedOperator(resolved.function()), operands)
         : binding.call(resolved.result(), known, operands);
+  }
+
+  /// Values of an extension's type bring their operators along; those of pg_trgm take plain text.
+  private void requireInstalled(ResolvedFunction operator, List<SqlType> operands, int position) {
+    if (Extension.of(operator.function()) == Extension.PG_TRGM
+        && !new CatalogExtensions(binding.context().catalog(), binding.context().databaseId())
+            .provides(Extension.PG_TRGM, null)) {
+      String name = operator.function().name();
+      throw Errors.at(
+          position,
+          Each.all(operands, it -> it.kind() == TypeKind.UNKNOWN)
+              ? new SqlException(
+                  SqlState.AMBIGUOUS_FUNCTION,
+                  "operator is not unique: unknown " + name + " unknown")
+              : FunctionLibrary.undefined(name, operands));
+    }
   }
 
   /// Only `ROW(…)` compares field by field, so that a NULL in it makes the answer unknown.
@@ -157,6 +162,10 @@ public final class Comparisons {
     SqlType element =
         array.isUnknown() ? elementFor(symbol, left, position) : array.type().elementType();
     ResolvedFunction resolved = resolve(symbol, List.of(left.type(), element), position);
+    // Released versions take the other operators of pg_trgm here without the extension.
+    if (symbol.equals("%")) {
+      requireInstalled(resolved, List.of(left.type(), element), position);
+    }
     if (!resolved.result().equals(SqlType.BOOLEAN)) {
       throw Errors.at(
           position,

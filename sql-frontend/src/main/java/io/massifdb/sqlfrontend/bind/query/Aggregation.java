@@ -101,13 +101,23 @@ final class Aggregation {
     return repeats() > 1 ? repeated(rows, mark) : rows;
   }
 
+  /// The key that an argument of GROUPING repeats.
+  private RexNode key(RexNode argument) {
+    RexNode wanted = ComparableForm.of(argument, binding);
+    return keys.keySet().stream()
+        .filter(it -> ComparableForm.of(it, binding).equals(wanted))
+        .findFirst()
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.GROUPING_ERROR,
+                "arguments to GROUPING must be grouping expressions of the associated query"
+                    + " level"));
+  }
+
   private AggregateCall call(QueryLevel.AggregateUse use, Column column) {
-    if (use.function().equals(Operators.GROUPING) && !keys.keySet().containsAll(use.arguments())) {
-      throw new SqlException(
-          SqlState.GROUPING_ERROR,
-          "arguments to GROUPING must be grouping expressions of the associated query level");
-    }
-    List<Integer> arguments = Each.map(use.arguments(), this::place);
+    List<Integer> arguments =
+        Each.map(
+            use.arguments(), it -> place(use.function().equals(Operators.GROUPING) ? key(it) : it));
     Map<Integer, RelFieldCollation> order = new LinkedHashMap<>();
     use.order()
         .forEach(key -> order.putIfAbsent(place(key.left), SortKeys.at(place(key.left), key)));

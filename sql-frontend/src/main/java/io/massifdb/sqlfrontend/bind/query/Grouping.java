@@ -11,6 +11,7 @@ import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
+import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
@@ -27,6 +28,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 
 /// The keys and aggregates of a grouped SELECT. What is computed of the groups must first pass
 /// through [#above], which may add keys; then [#apply] builds the node.
@@ -37,6 +39,9 @@ final class Grouping {
 
   /// With the column that each has above the grouping; a key that is a column keeps it.
   private final Map<RexNode, Column> keys = new LinkedHashMap<>();
+
+  /// The keys that have a sub-query, by their [ComparableForm].
+  private final Map<RexNode, RexNode> queries = new HashMap<>();
 
   private final Map<RexNode, Integer> numbers = new HashMap<>();
   private final Set<Column> grouped = new HashSet<>();
@@ -79,7 +84,19 @@ final class Grouping {
     return column.depth() == scope.level().depth();
   }
 
-  private int add(RexNode key) {
+  /// The column of the key that the expression repeats; null if it repeats none.
+  private @Nullable Column keyColumn(RexNode expression) {
+    return keys.get(
+        queries.isEmpty()
+            ? expression
+            : queries.getOrDefault(ComparableForm.of(expression, binding), expression));
+  }
+
+  private int add(RexNode given) {
+    RexNode key =
+        Contents.of(given).hasSubQuery()
+            ? queries.computeIfAbsent(ComparableForm.of(given, binding), _ -> given)
+            : given;
     SortKeys.requireEquality(TypeFactory.sqlType(key.getType()));
     return numbers.computeIfAbsent(
         key,
@@ -102,7 +119,7 @@ final class Grouping {
   ///
   /// @throws SqlException 42803 when it reads a column that they lack
   RexNode above(RexNode expression) {
-    Column whole = keys.get(expression);
+    Column whole = keyColumn(expression);
     return whole != null && !expression.isAlwaysTrue()
         ? whole.read()
         : expression.accept(new Above());
@@ -112,7 +129,7 @@ final class Grouping {
     @Override
     @SuppressWarnings("ReferenceEquality") // an unchanged call is the same object
     public RexNode visitCall(RexCall call) {
-      Column key = isInSubQuery() ? null : keys.get(call);
+      Column key = isInSubQuery() ? null : keyColumn(call);
       if (key != null) {
         return key.read();
       }
@@ -123,7 +140,7 @@ final class Grouping {
     @Override
     @SuppressWarnings("ReferenceEquality") // an unchanged call is the same object
     public RexNode visitSubQuery(RexSubQuery query) {
-      Column key = isInSubQuery() ? null : keys.get(query);
+      Column key = isInSubQuery() ? null : keyColumn(query);
       if (key != null) {
         return key.read();
       }

@@ -101,7 +101,7 @@ public final class TargetList {
         new ExpressionBinder(keys.binding().isLenient() ? withResults(keys) : keys).bind(key);
     index();
     return places.computeIfAbsent(
-        value.rex(),
+        ComparableForm.of(value.rex(), scope.binding()),
         _ -> {
           outputs.add(new Output("key" + outputs.size(), value, null));
           return outputs.size() - 1;
@@ -162,7 +162,7 @@ public final class TargetList {
   /// Most queries have no keys, and so need no index.
   private void index() {
     for (int i = named.isEmpty() ? 0 : shown; i < shown; i++) {
-      places.putIfAbsent(outputs.get(i).value().rex(), i);
+      places.putIfAbsent(ComparableForm.of(outputs.get(i).value().rex(), scope.binding()), i);
       named.computeIfAbsent(outputs.get(i).name(), _ -> new ArrayList<>()).add(i);
     }
   }
