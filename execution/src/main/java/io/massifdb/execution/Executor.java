@@ -1,7 +1,9 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.expression.SqlException;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.Map;
 
@@ -26,6 +28,20 @@ public final class Executor {
     OperatorFactory factory = new OperatorFactory(context);
     factory.stored(name).set(rows);
     return execute(plan, factory, context);
+  }
+
+  /// Whether a query over the rows finds any. It runs inside the statement of the context, whose
+  /// queued triggers, key events and bulk load a [ResultCursor] would end when it closes.
+  public static boolean findsRow(
+      PhysicalPlan query, ExecutionContext context, String name, RowSpool rows) {
+    OperatorFactory factory = new OperatorFactory(context);
+    factory.stored(name).set(rows);
+    try (Operator root = factory.create(query)) {
+      root.open();
+      return root.next() != null;
+    } catch (SqlException e) {
+      throw factory.scope().deferredErrors().original(e);
+    }
   }
 
   /// Runs a plan that reads these rows by their names. The caller still holds them.

@@ -18,10 +18,7 @@ final class MergeClauses {
   static boolean interact(List<Mutation> clauses, LongFunction<Effect> routines) {
     return clauses.size() > 1
         && (Each.any(clauses, it -> firesRowTriggers(it, routines))
-            || Each.filter(
-                        clauses, it -> Each.any(NodeCalls.writers(it), MergeClauses::mayMoveKeys))
-                    .size()
-                > 1);
+            || Each.filter(clauses, MergeClauses::mayMoveKeys).size() > 1);
   }
 
   private static boolean firesRowTriggers(Mutation clause, LongFunction<Effect> routines) {
@@ -32,6 +29,15 @@ final class MergeClauses {
   }
 
   private static boolean mayMoveKeys(Mutation write) {
+    if (write instanceof PhysicalPlan.PartitionedWrite routed) {
+      // A partition may have keys of its own.
+      return mayMoveKeys(routed.statement())
+          || Each.any(
+              routed.targets(),
+              it ->
+                  it.update() != null
+                      && it.table().indexes().size() > routed.table().indexes().size());
+    }
     return write instanceof PhysicalPlan.Update update
         && Each.any(
             update.table().indexes(),

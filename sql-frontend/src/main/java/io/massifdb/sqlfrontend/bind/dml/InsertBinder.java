@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
@@ -13,6 +14,8 @@ import io.massifdb.sqlfrontend.bind.query.OpenQuery;
 import io.massifdb.sqlfrontend.bind.query.QueryBinder;
 import io.massifdb.sqlfrontend.bind.query.ValuesBinder;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -21,7 +24,9 @@ import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +91,16 @@ final class InsertBinder {
     OpenQuery query = QueryBinder.bind(source, outer);
     List<Value> values = query.values();
     row.setWidth(values.size(), i -> values.get(i).position());
-    return query(query.rows(), row.complete(row.convert(values)), names);
+    // The volatile calls of the query come before those of the defaults.
+    Map<Column, RexNode> first = new LinkedHashMap<>();
+    List<Value> given =
+        Each.map(
+            values,
+            it ->
+                Contents.of(it.rex()).isVolatile()
+                    ? it.as(Assignments.into(first, outer).apply(it.rex()))
+                    : it);
+    return query(query.rows().extend(first), row.complete(row.convert(given)), names);
   }
 
   private OpenQuery values(QueryBody.Values values, Scope scope) {
