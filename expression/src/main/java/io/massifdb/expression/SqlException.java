@@ -47,14 +47,15 @@ public final class SqlException extends RuntimeException {
   private final transient Subject subject;
   private final transient @Nullable String routine;
   private final transient @Nullable String context;
+  private final transient @Nullable ShownValues shown;
 
   public SqlException(SqlState state, String message) {
-    this(state, message, null, null, 0, Subject.NONE, null, null);
+    this(state, message, null, null, 0, Subject.NONE, null, null, null);
   }
 
   public SqlException(
       SqlState state, String message, @Nullable String detail, @Nullable String hint) {
-    this(state, message, detail, hint, 0, Subject.NONE, null, null);
+    this(state, message, detail, hint, 0, Subject.NONE, null, null, null);
   }
 
   private SqlException(
@@ -65,7 +66,8 @@ public final class SqlException extends RuntimeException {
       int position,
       Subject subject,
       @Nullable String routine,
-      @Nullable String context) {
+      @Nullable String context,
+      @Nullable ShownValues shown) {
     super(message, null, false, false);
     this.state = state;
     this.detail = detail;
@@ -74,36 +76,61 @@ public final class SqlException extends RuntimeException {
     this.subject = subject;
     this.routine = routine;
     this.context = context;
+    this.shown = shown;
   }
 
   public SqlException withDetail(String text) {
-    return new SqlException(state, message(), text, hint, position, subject, routine, context);
+    return new SqlException(
+        state, message(), text, hint, position, subject, routine, context, shown);
   }
 
   public SqlException withHint(String text) {
-    return new SqlException(state, message(), detail, text, position, subject, routine, context);
+    return new SqlException(
+        state, message(), detail, text, position, subject, routine, context, shown);
   }
 
   /// Points at a place in the statement.
   ///
   /// @param character 1-based, counted in characters
   public SqlException withPosition(int character) {
-    return new SqlException(state, message(), detail, hint, character, subject, routine, context);
+    return new SqlException(
+        state, message(), detail, hint, character, subject, routine, context, shown);
   }
 
   public SqlException withSubject(Subject about) {
-    return new SqlException(state, message(), detail, hint, position, about, routine, context);
+    return new SqlException(
+        state, message(), detail, hint, position, about, routine, context, shown);
   }
 
   /// Names the place in PostgreSQL's source that raises the error: drivers tell some errors of one
   /// SQLSTATE apart by it.
   public SqlException withRoutine(String name) {
-    return new SqlException(state, message(), detail, hint, position, subject, name, context);
+    return new SqlException(
+        state, message(), detail, hint, position, subject, name, context, shown);
   }
 
   /// Says where the error arose, such as the line of a COPY.
   public SqlException withContext(String text) {
-    return new SqlException(state, message(), detail, hint, position, subject, routine, text);
+    return new SqlException(
+        state, message(), detail, hint, position, subject, routine, text, shown);
+  }
+
+  /// Declares the stored values that the detail shows, so that they can be kept from a role.
+  public SqlException showing(ShownValues values) {
+    return new SqlException(
+        state, message(), detail, hint, position, subject, routine, context, values);
+  }
+
+  /// The error for a role that may not read the [#shown] values.
+  public SqlException withoutValues() {
+    return shown == null
+        ? this
+        : new SqlException(
+            state, message(), shown.otherwise(), hint, position, subject, routine, context, null);
+  }
+
+  public @Nullable ShownValues shown() {
+    return shown;
   }
 
   public SqlState state() {

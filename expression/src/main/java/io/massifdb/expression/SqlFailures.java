@@ -13,7 +13,8 @@ public final class SqlFailures {
     ByteWriter out = new ByteWriter(128);
     out.writeString(exception.state().code());
     out.writeString(exception.message());
-    writeOptional(out, exception.detail());
+    // The receiver could not tell who may see the values.
+    writeOptional(out, exception.withoutValues().detail());
     writeOptional(out, exception.hint());
     writeOptional(out, exception.subject().schema());
     writeOptional(out, exception.subject().table());

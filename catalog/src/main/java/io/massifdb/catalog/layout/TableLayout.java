@@ -4,6 +4,8 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.ShownValues;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,5 +118,10 @@ public record TableLayout(
       }
     }
     throw new AssertionError("table " + name + " has no index with id " + indexId);
+  }
+
+  /// For an error whose detail shows the values of the columns at these places.
+  public ShownValues shown(List<Integer> ordinals) {
+    return new ShownValues(tableId(), Each.map(ordinals, it -> columns().get(it).id()), null);
   }
 }

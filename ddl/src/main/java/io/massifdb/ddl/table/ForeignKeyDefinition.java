@@ -12,6 +12,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -304,6 +305,7 @@ final class ForeignKeyDefinition {
                         SqlState.FOREIGN_KEY_VIOLATION,
                         "insert or update on table \"%s\" violates foreign key constraint \"%s\""
                             .formatted(table.name(), key.name()))
+                    .showing(ShownValues.ofAbsentKey(table.id(), key.columnIds(), parent.name()))
                     .withSubject(
                         new SqlException.Subject(
                             catalog.schema(table.schemaId()).orElseThrow().name(),

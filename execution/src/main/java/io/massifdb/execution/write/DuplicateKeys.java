@@ -86,6 +86,7 @@ public final class DuplicateKeys {
                 + ")=("
                 + String.join(", ", texts)
                 + ") already exists.")
+        .showing(table.shown(index.keyOrdinals().subList(0, values.length)))
         .withSubject(new Subject(table.schemaName(), table.name(), null, index.name()));
   }
 

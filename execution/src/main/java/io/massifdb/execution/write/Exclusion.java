@@ -98,10 +98,11 @@ public final class Exclusion {
   private void checkNoted() {
     check((row, rival) ->
         violation(
-            "conflicting key value violates exclusion constraint",
-            "Key %s conflicts with existing key %s.",
-            row,
-            rival));
+                "conflicting key value violates exclusion constraint",
+                "Key %s conflicts with existing key %s.",
+                row,
+                rival)
+            .showing(table.shown(Each.map(layout.parts(), InvertedLayout.Part::ordinal))));
   }
 
   /// As [#checkNoted], for a writer that can wait.

@@ -5,6 +5,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.write.KeyEvents.Kind;
+import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlException.Subject;
 import io.massifdb.expression.SqlState;
@@ -231,6 +232,9 @@ final class ReferenceWatch {
         .withDetail(
             "Key (%s)=(%s) is not present in table \"%s\"."
                 .formatted(String.join(", ", names), String.join(", ", texts), check.parentName()))
+        .showing(
+            ShownValues.ofAbsentKey(
+                table.tableId(), table.shown(check.columns()).columnIds(), check.parentName()))
         .withSubject(new Subject(table.schemaName(), table.name(), null, check.name()));
   }
 

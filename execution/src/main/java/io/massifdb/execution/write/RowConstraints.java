@@ -16,12 +16,14 @@ import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Policies, NOT NULL and CHECK on new table rows, in this order.
@@ -86,7 +88,7 @@ public final class RowConstraints {
       for (int i = 0; i < rows.size(); i++) {
         int row = rows.row(i);
         if (!truth.isNull(row) && !truth.getBoolean(row)) {
-          throw violation(check, failingRow(rows, i));
+          throw violation(check, failingRow(rows, i)).showing(table.shown(shownOrdinals()));
         }
       }
     }
@@ -119,6 +121,7 @@ public final class RowConstraints {
                     + table.name()
                     + "\" violates not-null constraint")
             .withDetail(failingRow(rows, i))
+            .showing(table.shown(shownOrdinals()))
             .withSubject(new Subject(table.schemaName(), table.name(), column.name(), null));
       }
     }
@@ -154,14 +157,20 @@ public final class RowConstraints {
     };
   }
 
+  private List<Integer> shownOrdinals() {
+    List<TableColumn> columns = table.columns();
+    return IntStream.range(0, columns.size())
+        .filter(c -> columns.get(c).state().isPublic() && !columns.get(c).hidden())
+        .boxed()
+        .toList();
+  }
+
   private String failingRow(Batch rows, int i) {
     List<String> texts = new ArrayList<>();
-    for (int c = 0; c < table.columns().size(); c++) {
-      TableColumn column = table.columns().get(c);
-      if (column.state().isPublic() && !column.hidden()) {
-        Object value = rows.get(i, c);
-        texts.add(value == null ? "null" : cut(TextFormat.format(value, column.type(), context)));
-      }
+    for (int c : shownOrdinals()) {
+      Object value = rows.get(i, c);
+      SqlType type = table.columns().get(c).type();
+      texts.add(value == null ? "null" : cut(TextFormat.format(value, type, context)));
     }
     return "Failing row contains (" + String.join(", ", texts) + ").";
   }

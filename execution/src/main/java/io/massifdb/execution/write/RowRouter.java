@@ -109,6 +109,7 @@ final class RowRouter {
         .withDetail(
             "Partition key of the failing row contains (%s) = (%s)."
                 .formatted(String.join(", ", level.keyNames()), String.join(", ", texts)))
+        .showing(level.keyColumns())
         .withSubject(new SqlException.Subject(level.schemaName(), level.tableName(), null, null));
   }
 }

@@ -9,6 +9,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -77,6 +78,7 @@ public final class PartitionKeys {
         Each.map(
             table.partitioning().keyColumnIds(),
             id -> layout.columns().get(layout.ordinal(id)).name()),
+        new ShownValues(table.id(), table.partitioning().keyColumnIds(), null),
         Each.map(
             PartitionTree.children(queries.catalog(), table),
             child -> routing(child, columns, leaves, queries)));

@@ -2,6 +2,7 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.ShownValues;
 import java.util.List;
 
 /// The way from a partitioned table down to the leaves, which are numbered from 0.
@@ -19,6 +20,7 @@ public sealed interface Routing {
       PartitionScheme scheme,
       List<Expression> keys,
       List<String> keyNames,
+      ShownValues keyColumns,
       List<Routing> partitions)
       implements Routing {}
 }

@@ -9,6 +9,7 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextFormat;
@@ -297,26 +298,35 @@ public final class ReferentialActions {
 
   private SqlException absent(Reference reference, List<Object> values) {
     return violation(
-        "insert or update on table \"%s\" violates foreign key constraint \"%s\""
-            .formatted(reference.child().name(), reference.key().name()),
-        "Key (%s)=(%s) is not present in table \"%s\"."
-            .formatted(
-                names(reference.child(), reference.key().columnIds()),
-                texts(reference, values),
-                reference.parent().name()),
-        reference);
+            "insert or update on table \"%s\" violates foreign key constraint \"%s\""
+                .formatted(reference.child().name(), reference.key().name()),
+            "Key (%s)=(%s) is not present in table \"%s\"."
+                .formatted(
+                    names(reference.child(), reference.key().columnIds()),
+                    texts(reference, values),
+                    reference.parent().name()),
+            reference)
+        .showing(
+            ShownValues.ofAbsentKey(
+                reference.child().id(), reference.key().columnIds(), reference.parent().name()));
   }
 
   private SqlException stillReferenced(Reference reference, List<Object> values) {
     return violation(
-        "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
-            .formatted(reference.parent().name(), reference.key().name(), reference.child().name()),
-        "Key (%s)=(%s) is still referenced from table \"%s\"."
-            .formatted(
-                names(reference.parent(), reference.key().referencedColumnIds()),
-                texts(reference, values),
-                reference.child().name()),
-        reference);
+            "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
+                .formatted(
+                    reference.parent().name(), reference.key().name(), reference.child().name()),
+            "Key (%s)=(%s) is still referenced from table \"%s\"."
+                .formatted(
+                    names(reference.parent(), reference.key().referencedColumnIds()),
+                    texts(reference, values),
+                    reference.child().name()),
+            reference)
+        .showing(
+            new ShownValues(
+                reference.parent().id(),
+                reference.key().referencedColumnIds(),
+                "Key is still referenced from table \"" + reference.child().name() + "\"."));
   }
 
   private SqlException violation(String message, String detail, Reference reference) {

@@ -43,7 +43,7 @@ record Surroundings(
     }
     SqlException error =
         StatementErrors.sql(failure, transaction.catalog(), EvaluationContext.NONE);
-    return ErrorDetails.visible(error, session.databaseId(), session.user()::rights);
+    return ErrorDetails.visible(error, session.user()::rights);
   }
 
   /** A setting of {@code plpgsql.*}, which a session has only once it was set. */

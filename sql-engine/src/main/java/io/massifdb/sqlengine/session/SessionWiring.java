@@ -77,7 +77,7 @@ final class SessionWiring {
             portals,
             interruption,
             this::commitImplicit,
-            error -> ErrorDetails.visible(error, databaseId, session.user()::rights),
+            error -> ErrorDetails.visible(error, session.user()::rights),
             round,
             session.user());
     timeouts = new Timeouts(settings);

@@ -76,7 +76,6 @@ public final class SessionCommit {
       CatalogSnapshot catalog = services.catalog().latest();
       throw ErrorDetails.visible(
           StatementErrors.sql(e, catalog, EvaluationContext.NONE),
-          session.databaseId(),
           () -> Rights.of(catalog, user, trusted));
     }
   }
