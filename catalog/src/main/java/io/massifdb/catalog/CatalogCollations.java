@@ -3,10 +3,12 @@ package io.massifdb.catalog;
 import io.massifdb.catalog.descriptor.DefinedCollation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,16 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
 
   public List<Found> namesakes(String name) {
     return all().stream().filter(it -> it.defined().name().equals(name)).toList();
+  }
+
+  /// 42501 if only schemas that the role may not use have a collation of this name.
+  public void requireUsable(String name, Rights role) {
+    List<Found> namesakes = namesakes(name);
+    if (!namesakes.isEmpty()
+        && BuiltInCollations.find(name) == null
+        && !Each.any(namesakes, it -> role.mayUse(it.schema()))) {
+      throw Rights.denied("schema", namesakes.getFirst().schema().name());
+    }
   }
 
   /// 42704 when there is none.

@@ -15,6 +15,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +27,6 @@ public final class CatalogTypes {
   /// there is no such type, 42501 when the role may not use its schema.
   public static SqlType resolve(SqlType type, SearchOrder order, Rights role) {
     return resolve(type, order, schema -> order.requireUsage(schema, role));
-  }
-
-  public static SqlType resolve(
-      SqlType type, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
-    return resolve(type, new SearchOrder(catalog, databaseId, searchPath), _ -> {});
   }
 
   /// @param usage is told each schema on which the author of the name needs USAGE
@@ -58,12 +54,12 @@ public final class CatalogTypes {
       return type;
     }
     order.qualifier(name.parts()).ifPresent(usage);
-    Relation found = order.type(name.parts()).orElse(null);
-    CatalogExtensions extensions = new CatalogExtensions(catalog, databaseId);
-    SqlType added = added(name, extensions);
-    if (found != null && (added == null || hides(found, added, name.parts(), order))) {
-      return definedBy(found);
+    Optional<Relation> found = defined(name.parts(), order);
+    if (found.isPresent()) {
+      return definedBy(found.get());
     }
+    CatalogExtensions extensions = new CatalogExtensions(catalog, databaseId);
+    SqlType added = added(name.parts(), extensions);
     if (added != null) {
       extensions.home(Extension.of(added)).ifPresent(usage);
       return added;
@@ -76,8 +72,28 @@ public final class CatalogTypes {
         SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
   }
 
+  /// The user's type or table that the name of a type means, unless a built-in type comes first.
+  public static Optional<Relation> defined(List<String> name, SearchOrder order) {
+    return order
+        .type(name)
+        .filter(own -> {
+          SqlType builtIn = added(name, new CatalogExtensions(order.catalog(), order.databaseId()));
+          return builtIn == null || hides(own, builtIn, name, order);
+        });
+  }
+
+  /// Whether the name of this built-in type is looked up along the search path. The parser settles
+  /// the names of the others, which the first release had.
+  public static boolean isLookedUp(SqlType type) {
+    return type.kind().category() != 'V'
+        && (type.isArray() ? type.elementType() : type).kind().dataType() != null;
+  }
+
   private static boolean hides(
       Relation own, SqlType builtIn, List<String> name, SearchOrder order) {
+    if (!isLookedUp(builtIn)) {
+      return false;
+    }
     Extension owner = Extension.of(builtIn);
     return (owner == null && own instanceof TypeDescriptor)
         ? order.precedes(own.schemaId(), SystemSchemas.PG_CATALOG, order.schemasForAddedName(name))
@@ -91,8 +107,7 @@ public final class CatalogTypes {
   }
 
   /// The built-in type of a name that a user's type may have, too.
-  private static @Nullable SqlType added(UserType.Name name, CatalogExtensions extensions) {
-    List<String> parts = name.parts();
+  private static @Nullable SqlType added(List<String> parts, CatalogExtensions extensions) {
     SqlType type = SqlType.fromName(parts.getLast());
     String schema = parts.size() > 1 ? parts.get(parts.size() - 2) : null;
     Extension owner = type == null ? null : Extension.of(type);

@@ -3,15 +3,17 @@ package io.massifdb.catalog.privilege;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import java.util.stream.Stream;
 
-/// PostgreSQL's roles for monitoring, under its oids. Every catalog answers for them. They are
-/// stored, as ordinary roles, by the first DDL that uses one, so that a node of an earlier release
-/// finds every role that a descriptor refers to.
+/// PostgreSQL's predefined roles, under its oids. Every catalog answers for them. They are stored,
+/// as ordinary roles, by the first DDL that uses one, so that a node of an earlier release finds
+/// every role that a descriptor refers to.
 public enum PredefinedRole {
   MONITOR(3373, "pg_monitor"),
   READ_ALL_SETTINGS(3374, "pg_read_all_settings"),
   READ_ALL_STATS(3375, "pg_read_all_stats"),
   STAT_SCAN_TABLES(3377, "pg_stat_scan_tables"),
-  SIGNAL_BACKEND(4200, "pg_signal_backend");
+  SIGNAL_BACKEND(4200, "pg_signal_backend"),
+  READ_ALL_DATA(6181, "pg_read_all_data"),
+  WRITE_ALL_DATA(6182, "pg_write_all_data");
 
   private final long id;
   private final String roleName;

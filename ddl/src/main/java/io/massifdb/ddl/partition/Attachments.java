@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -134,7 +135,7 @@ final class Attachments {
       TableDescriptor table, String violated, String message) {
     return new SchemaChange.NewCheck(
         table.id(),
-        violated,
+        "(" + StoredText.resolved(violated) + ")",
         new SqlException(SqlState.CHECK_VIOLATION, message.formatted(table.name())));
   }
 

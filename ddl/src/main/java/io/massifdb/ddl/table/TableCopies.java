@@ -137,7 +137,22 @@ final class TableCopies {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "cannot convert whole-row table reference");
     }
-    return SqlParser.parseExpression(Definitions.byName(definition, context));
+    if (!StoredText.isResolved(definition.text())) {
+      return SqlParser.parseExpression(Definitions.byName(definition, context));
+    }
+    // Only the columns are looked up again, so neither the search path nor USAGE matters.
+    TableDescriptor source = (TableDescriptor) definition.owner();
+    String text =
+        StoredText.replace(
+            definition.text(),
+            it ->
+                StoredText.isOwnColumn(it)
+                    ? Quoting.identifier(source.column(StoredText.columnId(it)).name())
+                    : it);
+    // The tree with names gives an index its name.
+    return new Statement.Expression(
+        "(" + text + ")",
+        SqlParser.parseExpression(Definitions.byName(definition, context)).node());
   }
 
   private void addConstraints(Copy copy, List<TableConstraint> constraints) {

@@ -51,7 +51,11 @@ public final class CollationDefinitions {
             context.catalog(), SqlState.DUPLICATE_OBJECT.code(), text + ", skipping");
       }
       // A name of ours that the user's PostgreSQL did not have, such as de_DE.
-      if (namesake != null || BuiltInCollations.isByCodePoints(name)) {
+      // It replaces ours for all roles, so only the database's owner may give it other rules.
+      boolean takesOver =
+          !collation.equals(BuiltInCollations.find(name))
+              && !context.rights().owns(context.database().owner());
+      if (namesake != null || takesOver || BuiltInCollations.isByCodePoints(name)) {
         throw new SqlException(
             SqlState.DUPLICATE_OBJECT,
             text,
@@ -250,7 +254,8 @@ public final class CollationDefinitions {
   /** The user's collation of that name. */
   public static Optional<Found> find(SqlIdentifier name, DdlContext context) {
     List<Found> namesakes = known(context).namesakes(last(name));
-    List<String> schemas = name.isSimple() ? context.searchPath() : List.of(last(name.skipLast(1)));
+    List<String> schemas = context.order().schemasWithoutTemporary(name.names);
+    context.order().requireUsage(name.names, context.rights());
     return schemas.stream()
         .flatMap(schema -> namesakes.stream().filter(it -> it.schema().name().equals(schema)))
         .findFirst()

@@ -1,6 +1,7 @@
 package io.massifdb.planner.dml;
 
 import com.google.common.collect.ImmutableSet;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionConstraint;
@@ -44,7 +45,11 @@ final class RowChecks {
     BoundStatement.RowExpressions condition =
         queries
             .binder(table.databaseId())
-            .expression(SqlParser.parseExpression(sql).node(), Clause.CHECK, table, null);
+            .expression(
+                SqlParser.parseExpression(StoredText.resolved(sql)).node(),
+                Clause.CHECK,
+                table,
+                null);
     return List.of(
         of(
             new BoundStatement.Check(name, kind, condition),

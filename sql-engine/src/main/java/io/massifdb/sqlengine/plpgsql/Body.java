@@ -1,6 +1,8 @@
 package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.nested.NestedStatement;
@@ -23,6 +25,9 @@ final class Body {
 
   /** As the context of an error names the routine. */
   final String name;
+
+  /** The collation of the call's arguments, which variables without COLLATE take. */
+  @Nullable Collation collation;
 
   private final @Nullable Prepared[] prepared;
   private final @Nullable SqlType[] types;
@@ -78,6 +83,9 @@ final class Body {
     SqlType type = types[variable.slot()];
     if (type == null) {
       type = new DeclaredTypes(runtime).resolve(variable);
+      if (!(variable.type() instanceof Variable.Type.Collated)) {
+        type = Derivation.inherited(collation, type);
+      }
       types[variable.slot()] = type;
     }
     return type;

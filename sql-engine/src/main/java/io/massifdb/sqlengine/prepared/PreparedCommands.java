@@ -78,8 +78,7 @@ public final class PreparedCommands {
 
   /** Looks up a type that the parser knows only by name. */
   private SqlType resolve(SqlType type) {
-    return CatalogTypes.resolve(
-        type, services.catalog().latest(), session.databaseId(), session.searchPath().all());
+    return CatalogTypes.resolve(type, session.searchPath().order(), session.user().rights());
   }
 
   /**

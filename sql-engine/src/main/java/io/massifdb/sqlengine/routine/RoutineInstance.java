@@ -2,10 +2,13 @@ package io.massifdb.sqlengine.routine;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A routine with the types that a call gives to its polymorphic parameters.
 ///
@@ -21,6 +24,11 @@ public record RoutineInstance(
   public static RoutineInstance of(RoutineDescriptor routine) {
     return new RoutineInstance(
         routine, Each.map(routine.parameters(), RoutineParameter::type), routine.result());
+  }
+
+  /// The collation of the call's arguments; null for the default one.
+  public @Nullable Collation collation() {
+    return Derivation.of(inputTypes(), false);
   }
 
   public List<SqlType> inputTypes() {

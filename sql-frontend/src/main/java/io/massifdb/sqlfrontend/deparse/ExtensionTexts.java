@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -27,11 +28,13 @@ final class ExtensionTexts {
   private final CatalogExtensions extensions;
   private final List<String> searchPath;
   private final boolean stores;
+  private final BindContext context;
 
   ExtensionTexts(BindContext context, boolean stores) {
     this.extensions = new CatalogExtensions(context.catalog(), context.databaseId());
     this.searchPath = context.searchPath();
     this.stores = stores;
+    this.context = context;
   }
 
   private String qualifier(@Nullable Extension owner) {
@@ -92,6 +95,10 @@ final class ExtensionTexts {
       }
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT, kind.noun() + " \"" + text + "\" does not exist");
+    }
+    Rights author = context.author();
+    if (stores && author != null && !text.equals(oid.toString())) {
+      context.order().requireUsage(Quoting.parseIdentifier(text), author);
     }
     if (stores && oid == Configurations.UNACCENT.oid()) {
       return Configurations.UNACCENT.name();

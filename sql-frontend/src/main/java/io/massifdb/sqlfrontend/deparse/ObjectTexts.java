@@ -48,7 +48,7 @@ final class ObjectTexts {
 
   /// The user's type or table that the name of a type means; null when there is none.
   @Nullable Relation findType(List<String> name) {
-    return context.order().type(name).orElse(null);
+    return CatalogTypes.defined(name, context.order()).orElse(null);
   }
 
   /// A constant of a `reg*` type names the object, so its author needs USAGE on the schema.

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -97,11 +98,7 @@ final class TypeNames {
       type = alias(name);
     }
     // Users could give these names to types of their own before there were such built-in ones.
-    if (type != null
-        && parts.size() == 1
-        && !word.stored
-        && type.kind().category() != 'V'
-        && (type.isArray() ? type.elementType() : type).kind().dataType() != null) {
+    if (type != null && parts.size() == 1 && !word.stored && CatalogTypes.isLookedUp(type)) {
       return SqlType.named(parts);
     }
     if (type == null) {

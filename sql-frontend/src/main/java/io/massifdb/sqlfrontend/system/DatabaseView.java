@@ -317,7 +317,7 @@ public final class DatabaseView {
 
   /// The user's type that this name means without a schema.
   public Optional<TypeDescriptor> visibleType(String name) {
-    return order().type(List.of(name)).flatMap(found -> type(found.id()));
+    return CatalogTypes.defined(List.of(name), order()).flatMap(found -> type(found.id()));
   }
 
   /// The search path with pg_catalog, which comes first unless the path names it.

@@ -119,7 +119,11 @@ final class RoutineCalls {
     Collation stated = Derivation.of(Value.types(arguments), false);
     Collation collation =
         stated == null || stated.isByCodePoints() ? null : stated.withExplicit(false);
-    return bind(routine, inputs(match, arguments, collation), collation);
+    // The collations in a standard body were settled when it was defined.
+    return bind(
+        routine,
+        inputs(match, arguments, routine.body().isStandard() ? null : collation),
+        collation);
   }
 
   private List<Value> arguments(List<String> names) {

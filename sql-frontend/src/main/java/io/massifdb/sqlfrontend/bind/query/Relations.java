@@ -76,7 +76,7 @@ public final class Relations {
     }
     String name = alias == null ? table.name() : alias.name();
     RowLock lock = locks.of(name);
-    if (lock != null && locks.asked()) {
+    if (lock != null) {
       // Any column's UPDATE is enough to lock a row.
       scope.access().note(table, "update", Access.ANY_COLUMN);
     }
@@ -162,7 +162,7 @@ public final class Relations {
 
   private RelNode view(TableDescriptor view, @Nullable RowLock lock) {
     Scope inside = Scope.root(binding, scope.access().through(TablePolicies.today(view, binding)));
-    RowLocks locks = new RowLocks(lock, List.of(), false);
+    RowLocks locks = new RowLocks(lock, List.of());
     Supplier<BoundQuery> query =
         () -> QueryBinder.bind(definition(view), inside, locks, Ctes.Steps.NONE).finish();
     if (lock != null) {

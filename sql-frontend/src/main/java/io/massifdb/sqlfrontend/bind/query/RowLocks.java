@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// The locking clauses that apply to one FROM.
 ///
 /// @param all the lock on each table; null when only those of `named` are locked
-/// @param asked whether the statement's own text asks, which takes a privilege of its own
-record RowLocks(@Nullable RowLock all, List<LockingClause> named, boolean asked) {
-  static final RowLocks NONE = new RowLocks(null, List.of(), true);
+record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
+  static final RowLocks NONE = new RowLocks(null, List.of());
 
   RowLocks and(List<LockingClause> clauses) {
     if (clauses.isEmpty()) {
@@ -31,7 +30,7 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named, boolean asked)
         some.add(clause);
       }
     }
-    return new RowLocks(each, some, true);
+    return new RowLocks(each, some);
   }
 
   /// Of the item of FROM with this name; null when it is not locked.
@@ -47,7 +46,7 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named, boolean asked)
 
   /// For the FROM of a sub-query in FROM: all its tables have its lock.
   RowLocks below(String name) {
-    return new RowLocks(of(name), List.of(), asked);
+    return new RowLocks(of(name), List.of());
   }
 
   void refuse(boolean present, String what) {

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system.function;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -19,6 +20,7 @@ import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
+import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgCollation;
 import io.massifdb.sqlfrontend.system.routine.RoutineRows;
@@ -61,7 +63,7 @@ final class RegisteredNames {
             ? database.catalog().role(parts.getFirst()).map(RoleDescriptor::id).orElse(null)
             : null;
       }
-      case REGCONFIG, REGDICTIONARY -> SearchCatalog.lookUp(kind, parts(name), database);
+      case REGCONFIG, REGDICTIONARY -> SearchCatalog.lookUp(kind, usable(parts(name)), database);
       case REGPROC -> function(name);
       case REGPROCEDURE -> procedure(name);
       case REGOPER -> operator(name, null);
@@ -69,7 +71,7 @@ final class RegisteredNames {
         List<@Nullable Long> operands = arguments(name);
         yield operator(name.substring(0, name.indexOf('(')), operands);
       }
-      case REGCOLLATION -> collation(parts(name));
+      case REGCOLLATION -> collation(usable(parts(name)));
       default -> throw new AssertionError(kind + " has no names");
     };
   }
@@ -115,6 +117,15 @@ final class RegisteredNames {
     };
   }
 
+  /// The name; 42501 unless the role may use the schema that qualifies it.
+  private List<String> usable(List<String> name) {
+    database
+        .order()
+        .qualifier(name)
+        .ifPresent(schema -> database.order().requireUsage(schema, database.context().rights()));
+    return name;
+  }
+
   private static List<String> parts(String name) {
     try {
       return Quoting.parseIdentifier(name);
@@ -126,7 +137,8 @@ final class RegisteredNames {
   /// The oid of a relation, with or without schema; null if there is none.
   @Nullable Long relation(List<String> name) {
     List<String> parts =
-        CatalogNames.withoutDatabase(name, database.catalog(), database.context().databaseId());
+        CatalogNames.withoutDatabase(
+            usable(name), database.catalog(), database.context().databaseId());
     return (parts.size() == 1
             ? database.visible(parts.getFirst())
             : database.relation(
@@ -147,11 +159,11 @@ final class RegisteredNames {
   private @Nullable SqlType userType(String name) {
     try {
       return CatalogTypes.resolve(
-          SqlType.named(parts(name)),
-          database.catalog(),
-          database.context().databaseId(),
-          database.searchPath());
-    } catch (SqlException _) {
+          SqlType.named(parts(name)), database.order(), database.context().rights());
+    } catch (SqlException e) {
+      if (e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
+        throw e;
+      }
       return null;
     }
   }
@@ -213,19 +225,39 @@ final class RegisteredNames {
         .orElse(null);
   }
 
+  /// The routines of that name, without those that another function hides.
   private Stream<RoutineDescriptor> routines(List<String> name) {
     return CatalogRoutines.visible(
-        name, database.catalog(), database.context().databaseId(), database.searchPath())
-        .stream();
+            usable(name),
+            database.catalog(),
+            database.context().databaseId(),
+            database.searchPath())
+        .stream()
+        .filter(it ->
+            name.size() > 1
+                || CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()));
+  }
+
+  /// The built-in functions of that name, without those that a routine hides.
+  Stream<FunctionCatalog.Entry> builtIn(List<String> name) {
+    String schema = name.size() == 1 ? null : name.get(name.size() - 2);
+    return FunctionCatalog.named(name.getLast()).stream()
+        .filter(it ->
+            isSystem(name)
+                || (ExtensionCatalog.owner(it) instanceof Extension owner
+                    && ExtensionCatalog.names(database).provides(owner, schema)))
+        .filter(it -> routines(name).noneMatch(own -> inputOids(own).equals(it.arguments())));
+  }
+
+  private static List<Long> inputOids(RoutineDescriptor routine) {
+    return Each.map(routine.inputTypes(), type -> (long) type.catalogOid());
   }
 
   private @Nullable Long function(String name) {
     List<String> parts = parts(name);
     List<Long> oids =
         Stream.concat(
-                FunctionCatalog.named(parts.getLast()).stream()
-                    .filter(_ -> isSystem(parts))
-                    .map(FunctionCatalog.Entry::oid),
+                builtIn(parts).map(FunctionCatalog.Entry::oid),
                 routines(parts).map(RoutineDescriptor::id))
             .distinct()
             .toList();
@@ -239,14 +271,13 @@ final class RegisteredNames {
   private @Nullable Long procedure(String signature) {
     List<@Nullable Long> arguments = arguments(signature);
     List<String> name = parts(signature.substring(0, signature.indexOf('(')));
-    return FunctionCatalog.named(name.getLast()).stream()
-        .filter(entry -> isSystem(name) && entry.arguments().equals(arguments))
+    return builtIn(name)
+        .filter(entry -> entry.arguments().equals(arguments))
         .map(FunctionCatalog.Entry::oid)
         .findFirst()
         .or(() ->
             routines(name)
-                .filter(it ->
-                    Each.map(it.inputTypes(), type -> (long) type.catalogOid()).equals(arguments))
+                .filter(it -> inputOids(it).equals(arguments))
                 .map(RoutineDescriptor::id)
                 .findFirst())
         .orElse(null);
@@ -283,15 +314,18 @@ final class RegisteredNames {
     return (namesakes > 1 ? SystemSchemas.PG_CATALOG + "." : "") + operator.name();
   }
 
-  private @Nullable Long collation(List<String> name) {
-    for (PgCollation.Named it : PgCollation.names(database)) {
-      if (name.getLast().equals(it.name())
-          && (name.size() == 1
-              || name.get(name.size() - 2).equals(database.schemaName(it.schema())))) {
-        return it.oid();
-      }
-    }
-    return null;
+  @Nullable Long collation(List<String> name) {
+    List<PgCollation.Named> namesakes =
+        Each.filter(PgCollation.names(database), it -> it.name().equals(name.getLast()));
+    return SearchOrder.first(
+            database.order().schemasWithoutTemporary(name),
+            schema ->
+                namesakes.stream()
+                    .filter(it -> database.schemaName(it.schema()).equals(schema))
+                    .findFirst())
+        .or(() -> namesakes.stream().filter(_ -> name.size() == 1).findFirst())
+        .map(PgCollation.Named::oid)
+        .orElse(null);
   }
 
   /// The types between the parentheses of a signature; 0 for NONE.

@@ -1,6 +1,5 @@
 package io.massifdb.sqlfrontend.system.function;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -9,6 +8,8 @@ import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.extension.SearchCatalog;
 import io.massifdb.sqlfrontend.system.routine.RoutineRows;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_table_is_visible` and its kin: whether an object is found without the name of its schema.
@@ -41,7 +42,10 @@ record Visibility(DatabaseView database) {
   private @Nullable Boolean functionIsVisible(long oid) {
     FunctionCatalog.Entry builtIn = FunctionCatalog.function(oid);
     if (builtIn != null) {
-      return ExtensionCatalog.isVisible(ExtensionCatalog.owner(builtIn), database);
+      return ExtensionCatalog.isVisible(ExtensionCatalog.owner(builtIn), database)
+          && new RegisteredNames(database)
+              .builtIn(List.of(builtIn.name()))
+              .anyMatch(it -> it.oid() == oid);
     }
     return RoutineRows.of(oid, database)
         .map(it -> CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()))
@@ -50,8 +54,9 @@ record Visibility(DatabaseView database) {
 
   /// Null for what is no type; false where another type of this name comes first in the path.
   private @Nullable Boolean typeIsVisible(long oid) {
-    if (TypeCatalog.byOid(oid) != null) {
-      return ExtensionCatalog.isVisible(ExtensionCatalog.ownerOfType(oid), database);
+    if (TypeCatalog.byOid(oid) instanceof TypeCatalog.PgType builtIn) {
+      return ExtensionCatalog.isVisible(ExtensionCatalog.ownerOfType(oid), database)
+          && database.visibleType(builtIn.name()).isEmpty();
     }
     return database
         .type(oid)
@@ -69,7 +74,7 @@ record Visibility(DatabaseView database) {
         .catalog()
         .routine(oid)
         .filter(it -> it.isOperator() && it.databaseId() == database.context().databaseId())
-        .map(it -> isSearched(database.schemaName(it.schemaId())))
+        .map(it -> CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()))
         .orElse(null);
   }
 
@@ -77,10 +82,12 @@ record Visibility(DatabaseView database) {
   private boolean collationIsVisible(long oid) {
     return database.collations().all().stream()
         .filter(it -> it.defined().id() == oid)
-        .allMatch(it -> isSearched(it.schema().name()));
+        .allMatch(it -> isFirst(it.defined().name(), it.schema().name(), oid));
   }
 
-  private boolean isSearched(String schema) {
-    return CatalogNames.withImplicit(database.searchPath()).contains(schema);
+  private boolean isFirst(String collation, String schema, long oid) {
+    List<String> name = List.of(collation);
+    return database.order().schemasWithoutTemporary(name).contains(schema)
+        && Objects.equals(new RegisteredNames(database).collation(name), oid);
   }
 }
