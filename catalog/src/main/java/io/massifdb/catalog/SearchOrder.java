@@ -112,12 +112,10 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     qualifier(name).ifPresent(schema -> requireUsage(schema, role));
   }
 
-  /// A read of the past sees an older schema than the one whose privileges count.
   public void requireUsage(SchemaDescriptor schema, Rights role) {
-    boolean past = role.catalog().version() > catalog.version();
+
     if (!role.isUnrestricted()
-        && (CatalogNames.isForeignTemporary(schema.name(), path)
-            || !role.mayUse(past ? role.catalog().schema(schema.id()).orElse(schema) : schema))) {
+        && (CatalogNames.isForeignTemporary(schema.name(), path) || !role.mayUse(schema))) {
       throw Rights.denied("schema", schema.name());
     }
   }

@@ -224,7 +224,16 @@ public final class Rights {
 
   public boolean may(String privilege, TableDescriptor table) {
     TableDescriptor now = governing(table);
-    return isOpen(table) && may(privilege, now.owner(), now.properties().privileges());
+    return isOpen(table)
+        && (may(privilege, now.owner(), now.properties().privileges()) || mayOnAllData(privilege));
+  }
+
+  private boolean mayOnAllData(String privilege) {
+    return switch (privilege) {
+      case "select" -> has(PredefinedRole.READ_ALL_DATA);
+      case "insert", "update", "delete" -> has(PredefinedRole.WRITE_ALL_DATA);
+      default -> false;
+    };
   }
 
   /// Whether the user has the privilege on the table or on this column of it.
@@ -236,7 +245,14 @@ public final class Rights {
 
   /// Whether the user has the privilege on the table or on any column of it.
   public boolean mayOnAnyColumn(String privilege, TableDescriptor table) {
-    return may(privilege, table) || granted(privilege, table).findAny().isPresent();
+    // A grant outlives the column that was dropped, and must not count then.
+    return may(privilege, table)
+        || granted(privilege, table)
+            .anyMatch(it ->
+                governing(table)
+                    .findColumn(it.columnId())
+                    .filter(column -> column.state().isPublic())
+                    .isPresent());
   }
 
   private Stream<Privilege> granted(String privilege, TableDescriptor table) {
@@ -247,7 +263,8 @@ public final class Rights {
 
   public boolean may(String privilege, SequenceDescriptor sequence) {
     SequenceDescriptor now = governing(sequence);
-    return isOpen(sequence) && may(privilege, now.owner(), now.privileges());
+    return isOpen(sequence)
+        && (may(privilege, now.owner(), now.privileges()) || mayOnAllData(privilege));
   }
 
   public boolean may(String privilege, RoutineDescriptor routine) {
@@ -257,7 +274,9 @@ public final class Rights {
 
   public boolean may(String privilege, SchemaDescriptor schema) {
     SchemaDescriptor now = governing(schema);
-    return may(privilege, owner(now), now.privileges());
+    return may(privilege, owner(now), now.privileges())
+        || (privilege.equals("usage")
+            && (has(PredefinedRole.READ_ALL_DATA) || has(PredefinedRole.WRITE_ALL_DATA)));
   }
 
   /// Whether the user may look into the schema. A temporary schema belongs to a session, not to a

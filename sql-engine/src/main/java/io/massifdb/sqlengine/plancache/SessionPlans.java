@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
@@ -89,7 +90,10 @@ public final class SessionPlans {
   /** Of a statement of our own that reads the rows; such plans are not kept. */
   public PlannedStatement over(StoredRows rows, String sql) {
     return planTree(
-        SqlParser.parseOne(sql), key(sql, List.of(), Viewer.SERVER), transaction.catalog(), rows);
+        SqlParser.parseOne(StoredText.resolved(sql)),
+        key(sql, List.of(), Viewer.SERVER),
+        transaction.catalog(),
+        rows);
   }
 
   /** Under a catalog that need not be the transaction's; such plans are not kept. */
@@ -111,7 +115,8 @@ public final class SessionPlans {
   /** Of a statement of our own that keeps a constraint, and so must see all rows. */
   public PlannedStatement withoutPolicies(String sql, List<@Nullable SqlType> types) {
     CatalogSnapshot catalog = transaction.catalog();
-    PlanCache.Key key = key(sql, types, Viewer.SERVER);
+    // As in a stored definition, no operator on the session's search path can take over.
+    PlanCache.Key key = key(StoredText.resolved(sql), types, Viewer.SERVER);
     return cached(key, catalog, () -> plan(key, catalog));
   }
 

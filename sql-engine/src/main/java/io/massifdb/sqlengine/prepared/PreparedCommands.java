@@ -12,7 +12,6 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionState;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** PREPARE, EXECUTE and DEALLOCATE. */
 public final class PreparedCommands {
   private final SessionContext session;
-  private final SqlServices services;
+
   private final MessageWriter writer;
   private final TextRows rows;
   private final SessionTransaction transaction;
@@ -41,7 +40,6 @@ public final class PreparedCommands {
 
   public PreparedCommands(
       SessionContext session,
-      SqlServices services,
       MessageWriter writer,
       TextRows rows,
       SessionTransaction transaction,
@@ -52,7 +50,7 @@ public final class PreparedCommands {
       PlanExecutor executor,
       PortalRunner portalRunner) {
     this.session = session;
-    this.services = services;
+
     this.writer = writer;
     this.rows = rows;
     this.transaction = transaction;

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
@@ -106,7 +107,7 @@ final class DdlRows {
             .collect(Collectors.joining(", ", " (", ") "));
     return ownStatements.runUnwatched(
         table.isMaterializedView() ? ownerOf(table.id()) : RunAs.CALLER,
-        "INSERT INTO " + qualified(table.id()) + columns + querySql,
+        "INSERT INTO " + StoredText.relation(table.id()) + columns + querySql,
         arguments,
         asTable(table),
         reader);

@@ -152,20 +152,32 @@ public final class TablePolicies {
   /// The value if the existing row passes the policies of these commands, else an error.
   public RexNode guarded(
       RexNode value, List<Policy.Command> commands, Test test, List<Column> row) {
+    List<Requirement> all = new ArrayList<>();
+    commands.forEach(command -> all.addAll(requirements(command, test, row)));
+    return guarded(value, all, SqlState.INSUFFICIENT_PRIVILEGE, binding);
+  }
+
+  /// The value, which is computed only after all requirements have held, one after the other.
+  public static RexNode guarded(
+      RexNode value, List<Requirement> requirements, SqlState state, Binding binding) {
+    if (requirements.isEmpty()) {
+      return value;
+    }
     SqlType type = TypeFactory.sqlType(value.getType());
     List<RexNode> alternatives = new ArrayList<>();
-    for (Policy.Command command : commands) {
-      for (Requirement each : requirements(command, test, row)) {
-        alternatives.add(binding.test(SqlStdOperatorTable.NOT, each.condition()));
-        alternatives.add(
-            binding.call(type, new ResolvedOperator(refusal(type)), List.of(text(each.message()))));
-      }
+    for (Requirement each : requirements) {
+      alternatives.add(binding.test(SqlStdOperatorTable.NOT, each.condition()));
+      alternatives.add(
+          binding.call(
+              type,
+              new ResolvedOperator(refusal(type, state)),
+              List.of(text(each.message(), binding))));
     }
     alternatives.add(value);
     return binding.call(type, SqlStdOperatorTable.CASE, alternatives);
   }
 
-  private RexNode text(String value) {
+  private static RexNode text(String value, Binding binding) {
     return binding.call(
         SqlType.TEXT,
         SqlStdOperatorTable.CAST,
@@ -173,10 +185,10 @@ public final class TablePolicies {
   }
 
   /// Raises its argument as an error, in the place of a value of the type.
-  private static Function refusal(SqlType type) {
+  private static Function refusal(SqlType type, SqlState state) {
     Function.Scalar raise =
         (arguments, _) -> {
-          throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, String.valueOf(arguments[0]));
+          throw new SqlException(state, String.valueOf(arguments[0]));
         };
     return new Function(
         "policy_violation",

@@ -151,7 +151,10 @@ final class PrivilegeFunctions {
               .catalog()
               .schema(oid)
               .map(rights::governing)
-              .map(it -> may(rights, asked, rights.owner(it), it.privileges()))
+              .map(it ->
+                  asked.option()
+                      ? may(rights, asked, rights.owner(it), it.privileges())
+                      : rights.may(asked.name(), it))
               .orElse(asked.name().equals("usage") || rights.isUnrestricted());
       case "has_database_privilege" ->
           today()
@@ -178,11 +181,15 @@ final class PrivilegeFunctions {
   private boolean mayOnRelation(boolean anyColumn, Rights rights, long oid, Asked asked) {
     return switch (database.catalog().relation(oid).map(rights::governing).orElse(null)) {
       case TableDescriptor table ->
-          (anyColumn && !asked.option())
-              ? rights.mayOnAnyColumn(asked.name(), table)
-              : may(rights, asked, table.owner(), table.properties().privileges());
+          asked.option()
+              ? may(rights, asked, table.owner(), table.properties().privileges())
+              : anyColumn
+                  ? rights.mayOnAnyColumn(asked.name(), table)
+                  : rights.may(asked.name(), table);
       case SequenceDescriptor sequence ->
-          may(rights, asked, sequence.owner(), sequence.privileges());
+          asked.option()
+              ? may(rights, asked, sequence.owner(), sequence.privileges())
+              : rights.may(asked.name(), sequence);
       case null, default -> asked.name().equals("select") || rights.isUnrestricted();
     };
   }
