@@ -1,5 +1,6 @@
 package io.massifdb.ddl;
 
+import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
@@ -16,6 +17,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
@@ -333,6 +335,10 @@ public record DdlContext(
 
   /** As {@link #resolve}, but a table's row type keeps its name. */
   public SqlType resolveForColumn(SqlType type) {
+    Collation written = type.statedCollation();
+    if (written != null && written.isByCodePoints()) {
+      new CatalogCollations(catalog, databaseId).requireUsable(written.name(), rights());
+    }
     return CatalogTypes.resolve(type, order(), rights());
   }
 

@@ -71,6 +71,9 @@ final class ColumnTypeChange {
       }
     }
     Statement.Expression using = set.using();
+    if (using != null) {
+      context.deparser().requireBindable(using.sql(), table);
+    }
     if (using == null && column.type().equals(set.type())) {
       return SchemaChange.of(context.catalog());
     }

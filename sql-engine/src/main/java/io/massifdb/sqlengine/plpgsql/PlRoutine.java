@@ -49,6 +49,7 @@ public final class PlRoutine implements CompiledRoutine {
       }
     }
     this.body = language.parse(routine.body().source(), heading(routine), routine.signature());
+    body.collation = instance.collation();
   }
 
   static Program.Heading heading(RoutineDescriptor routine) {
@@ -198,7 +199,12 @@ public final class PlRoutine implements CompiledRoutine {
     }
     List<@Nullable Object> values = new ArrayList<>();
     outputs.forEach(slot -> values.add(frame.get(slot).value()));
-    return new RecordValue(Each.map(outputs, slot -> frame.get(slot).type()), values);
+    return new RecordValue(Each.map(outputs, slot -> asField(frame.get(slot).type())), values);
+  }
+
+  /** The fields of a result do not have the collation of the call. */
+  private static SqlType asField(SqlType type) {
+    return type.user() == null ? type.withCollation(null) : type;
   }
 
   private @Nullable Object result(Datum value, Frame frame) {
@@ -231,7 +237,11 @@ public final class PlRoutine implements CompiledRoutine {
           null);
     }
     for (int i = 0; i < given.size(); i++) {
-      if (!given.get(i).base().sameKind(wanted.get(i).base())) {
+      if (!given
+          .get(i)
+          .base()
+          .withCollation(null)
+          .sameKind(wanted.get(i).base().withCollation(null))) {
         throw new SqlException(
             SqlState.DATATYPE_MISMATCH,
             message,

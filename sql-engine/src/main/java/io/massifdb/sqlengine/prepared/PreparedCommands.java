@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.prepared;
 
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextParser;
@@ -12,6 +13,7 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionState;
+import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** PREPARE, EXECUTE and DEALLOCATE. */
 public final class PreparedCommands {
   private final SessionContext session;
-
+  private final SqlServices services;
   private final MessageWriter writer;
   private final TextRows rows;
   private final SessionTransaction transaction;
@@ -40,6 +42,7 @@ public final class PreparedCommands {
 
   public PreparedCommands(
       SessionContext session,
+      SqlServices services,
       MessageWriter writer,
       TextRows rows,
       SessionTransaction transaction,
@@ -50,7 +53,7 @@ public final class PreparedCommands {
       PlanExecutor executor,
       PortalRunner portalRunner) {
     this.session = session;
-
+    this.services = services;
     this.writer = writer;
     this.rows = rows;
     this.transaction = transaction;
@@ -76,7 +79,11 @@ public final class PreparedCommands {
 
   /** Looks up a type that the parser knows only by name. */
   private SqlType resolve(SqlType type) {
-    return CatalogTypes.resolve(type, session.searchPath().order(), session.user().rights());
+    return CatalogTypes.resolve(
+        type,
+        new SearchOrder(
+            services.catalog().latest(), session.databaseId(), session.searchPath().all()),
+        session.user().rights());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.routine;
 
+import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DefaultSetting;
@@ -13,6 +14,8 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.RoutineFunctions;
@@ -37,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The way into every routine of a session: privileges, STRICT, SECURITY DEFINER, SET clauses, the
@@ -179,13 +183,17 @@ public final class SessionRoutines implements RoutinePort {
   private static RoutineInstance instance(
       RoutineDescriptor routine, List<SqlType> arguments, SqlType result) {
     List<SqlType> types = new ArrayList<>();
+    Collation collation = Derivation.of(arguments, false);
     int input = 0;
     for (RoutineParameter parameter : routine.parameters()) {
       SqlType given = parameter.mode().isInput() ? arguments.get(input++) : null;
       types.add(
           given != null && parameter.type().equals(SqlType.RECORD)
               ? given
-              : RoutineFunctions.instantiated(parameter.type(), routine.inputTypes(), arguments));
+              : Derivation.inherited(
+                  collation,
+                  RoutineFunctions.instantiated(
+                      parameter.type(), routine.inputTypes(), arguments)));
     }
     // A stored call knows the result's type as it was then.
     boolean declared =
@@ -234,7 +242,13 @@ public final class SessionRoutines implements RoutinePort {
             settings,
             0,
             "search_path",
-            SessionSettings.joined("search_path", routine.body().searchPath()))
+
+            // The caller's temporary tables must not stand in for those of the definition.
+            SessionSettings.joined(
+                "search_path",
+                Stream.concat(
+                        routine.body().searchPath().stream(), Stream.of(CatalogNames.TEMPORARY))
+                    .toList()))
         : settings;
   }
 

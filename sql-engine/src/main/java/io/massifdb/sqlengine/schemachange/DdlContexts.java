@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.execution.InternalExecutor;
@@ -30,9 +29,7 @@ public final class DdlContexts {
   }
 
   DdlContext of(CatalogSnapshot catalog) {
-    return of(
-        catalog,
-        session.searchPath().all().stream().filter(name -> !SystemSchemas.isSystem(name)).toList());
+    return of(catalog, session.searchPath().forDefinitions());
   }
 
   /** For work outside the session's transaction, whose catalog the search path would lease. */

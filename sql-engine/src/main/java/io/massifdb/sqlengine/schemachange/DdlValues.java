@@ -105,7 +105,8 @@ record DdlValues(
   @Override
   public Deparser deparser(CatalogSnapshot catalog) {
     return new Deparser(
-        BindContext.of(catalog, session.databaseId(), session.searchPath().all()),
+        BindContext.of(catalog, session.databaseId(), session.searchPath().in(catalog))
+            .withAuthor(session.user().rights()),
         ownStatements.evaluation());
   }
 

@@ -131,6 +131,15 @@ public final class Deparser {
     return resolutions.requiredKeys();
   }
 
+  /// Binds an expression over the table's row that DDL will run within a statement of its own,
+  /// which checks no privilege.
+  ///
+  /// @throws SqlException 42501 if its author may not use a schema that it names
+  public void requireBindable(String sql, TableDescriptor table) {
+    Definition definition = new Definition(table, Definition.Kind.INDEXED, 0, sql);
+    DefinitionTree.of(definition).forEach(it -> bind(definition, it, new Resolutions()));
+  }
+
   /// Whether the definition can be bound.
   public boolean isValid(Definition definition) {
     try {

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
@@ -173,7 +174,11 @@ final class DmlTarget {
   /// The rows that are there, each locked as it is read.
   Row scan(boolean deletes) {
     if (table.isView()) {
-      return row(Relations.rowsOf(table, Scope.root(binding, access)), alias, scope);
+      RelNode shown = Relations.rowsOf(table, Scope.root(binding, access));
+      return row(
+          TablePolicies.isBarrier(table, binding) ? new SecurityBarrier(shown) : shown,
+          alias,
+          scope);
     }
     TableScan scan = Scans.of(binding.cluster(), schema, table);
     return row(
@@ -237,6 +242,41 @@ final class DmlTarget {
       }
     }
     return Source.of(rows, row.entry(), scope);
+  }
+
+  /// Whether the statement writes through a view with `security_barrier`.
+  boolean hasBarrier() {
+    return Each.any(views, it -> TablePolicies.isBarrier(it.descriptor(), binding));
+  }
+
+  /// The value, or an error if a barrier view hides the row, which the statement found by its key.
+  /// Such a view also hides what the views below it leave out.
+  RexNode guardedByBarriers(RexNode value, Row row) {
+    List<TablePolicies.Requirement> shown = new ArrayList<>();
+    String barrier = null;
+    for (int i = views.size() - 1; i >= 0; i--) {
+      SimpleView view = views.get(i);
+      if (barrier == null && TablePolicies.isBarrier(view.descriptor(), binding)) {
+        barrier = view.descriptor().name();
+      }
+      RexNode condition = barrier == null ? null : view.condition(row.views().get(i));
+      if (condition != null) {
+        shown.addFirst(
+            new TablePolicies.Requirement(
+                binding.test(SqlStdOperatorTable.IS_TRUE, condition),
+                "ON CONFLICT DO UPDATE cannot change a row that view \"" + barrier + "\" hides"));
+      }
+    }
+    return TablePolicies.guarded(value, shown, SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, binding);
+  }
+
+  /// A conflict tells whether a row has these keys, so naming the index takes SELECT on them.
+  void noteKeysRead(IndexDescriptor index) {
+    for (int id : index.columnIds()) {
+      if (!table.column(id).hidden()) {
+        access.reads(table, id);
+      }
+    }
   }
 
   /// A column of the named relation.

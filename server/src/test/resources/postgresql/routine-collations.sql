@@ -1,0 +1,33 @@
+-- section: arguments and results
+CREATE TABLE word(w text COLLATE "en-x-icu", v varchar(9) COLLATE "en-x-icu");
+INSERT INTO word VALUES ('a', 'a'), ('B', 'B'), ('c', 'c');
+CREATE DOMAIN term AS text;
+CREATE FUNCTION inlined(text) RETURNS text IMMUTABLE RETURN $1 || '';
+CREATE FUNCTION called(t text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN t; END';
+CREATE FUNCTION of_term(t term) RETURNS term LANGUAGE plpgsql AS 'BEGIN RETURN t; END';
+CREATE FUNCTION less(text, text) RETURNS boolean RETURN $1 < $2;
+CREATE FUNCTION less_query(text, text DEFAULT 'B') RETURNS boolean LANGUAGE sql AS 'SELECT (SELECT $1 < $2)';
+CREATE FUNCTION less_local(x text) RETURNS boolean LANGUAGE plpgsql AS $$ DECLARE l text := x; BEGIN RETURN l < 'B'; END $$;
+CREATE FUNCTION less_fixed(x text) RETURNS boolean LANGUAGE plpgsql AS $$ DECLARE l text COLLATE "C" := x; BEGIN RETURN l < 'B'; END $$;
+CREATE FUNCTION smaller(anyelement, anyelement) RETURNS anyelement LANGUAGE plpgsql AS 'BEGIN RETURN least($1, $2); END';
+CREATE FUNCTION smallest(VARIADIC text[]) RETURNS text LANGUAGE sql AS 'SELECT min(x) FROM unnest($1) x';
+CREATE FUNCTION pair(x text) RETURNS SETOF text LANGUAGE plpgsql AS $$ BEGIN RETURN QUERY SELECT x; RETURN QUERY SELECT 'Z'::text; END $$;
+CREATE FUNCTION parts(INOUT x text, OUT low boolean) LANGUAGE plpgsql AS $$ BEGIN low := x < 'B'; END $$;
+CREATE FUNCTION listed(x text) RETURNS TABLE (y text, n int) LANGUAGE plpgsql AS 'BEGIN RETURN QUERY SELECT x, 1; END';
+CREATE FUNCTION step(text, text) RETURNS text LANGUAGE plpgsql AS 'BEGIN RETURN least($1, $2); END';
+CREATE AGGREGATE lowest(text) (sfunc = step, stype = text);
+CREATE OPERATOR <<< (leftarg = text, rightarg = text, function = less_query);
+SELECT w FROM word ORDER BY inlined(w);
+SELECT w FROM word ORDER BY called(v);
+SELECT w FROM word ORDER BY of_term(w);
+SELECT w FROM word ORDER BY called(w COLLATE "C");
+SELECT w, less(w, 'B'), less_query(w), less_local(w), less_fixed(w), smaller(w, 'B'::text), smallest('B', w), w <<< 'B', parts(w), listed(w) FROM word ORDER BY w;
+SELECT less(w, 'B' COLLATE "C"), less_local(w COLLATE "C"), smaller(w, 'B' COLLATE "C") FROM word ORDER BY w;
+SELECT p FROM pair('a' COLLATE "en-x-icu") p ORDER BY p;
+SELECT lowest(w), lowest(w COLLATE "C") FROM word;
+SELECT less('a' COLLATE "en-x-icu", 'B' COLLATE "C");
+-- section: definitions
+CREATE INDEX ON word (called(w));
+CREATE VIEW tidy AS SELECT called(w) AS t FROM word;
+SELECT t FROM tidy WHERE t < 'c' ORDER BY t;
+SELECT pg_get_viewdef('tidy');
