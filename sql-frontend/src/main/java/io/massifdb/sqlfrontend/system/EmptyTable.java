@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.ignored.Ignored;
 import java.util.Set;
 
@@ -24,6 +26,10 @@ final class EmptyTable extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
+    if (name().equals("pg_largeobject")
+        && !database.context().rights().has(PredefinedRole.READ_ALL_DATA)) {
+      throw Rights.denied("table", name());
+    }
     if (UNTRACKED.contains(name())) {
       database.state().report(Ignored.UNTRACKED_TABLE.of(name()));
     }

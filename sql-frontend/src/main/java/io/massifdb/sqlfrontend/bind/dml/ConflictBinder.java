@@ -71,6 +71,9 @@ final class ConflictBinder {
     }
     if (arbiter != null) {
       target.policies().noteRead();
+      if (constraint != null) {
+        target.noteKeysRead(arbiter);
+      }
     }
     if (arbiter == null
         ? table.indexes().stream().anyMatch(IndexDescriptor::isDeferrableKey)
@@ -193,18 +196,18 @@ final class ConflictBinder {
         new Assignments(written, target, both, Assignments.into(queried, scope));
     List<RexNode> values = new ArrayList<>(assignments.values());
     Expr where = conflict.where();
-    boolean conditional = where != null || target.policies().apply();
+    boolean conditional = where != null || target.policies().apply() || target.hasBarrier();
     if (conditional) {
       RexNode condition =
           where == null
               ? scope.binding().rex().makeLiteral(true)
               : new ExpressionBinder(both.in(Clause.WHERE)).condition(where, "WHERE");
-      // The policies come first, so that WHERE cannot probe a hidden row.
+      // Policies and barriers come first, so that WHERE cannot probe a hidden row.
       values.add(
           target
               .policies()
               .guarded(
-                  condition,
+                  target.guardedByBarriers(condition, existing),
                   Policy.Command.UPDATE,
                   TablePolicies.Test.CONFLICTING_ROW,
                   existing.rows().columns()));

@@ -244,8 +244,8 @@ final class RegisteredNames {
     return FunctionCatalog.named(name.getLast()).stream()
         .filter(it ->
             isSystem(name)
-                || (ExtensionCatalog.owner(it) instanceof Extension owner
-                    && ExtensionCatalog.names(database).provides(owner, schema)))
+                || Stream.ofNullable(ExtensionCatalog.owner(it))
+                    .anyMatch(owner -> ExtensionCatalog.names(database).provides(owner, schema)))
         .filter(it -> routines(name).noneMatch(own -> inputOids(own).equals(it.arguments())));
   }
 

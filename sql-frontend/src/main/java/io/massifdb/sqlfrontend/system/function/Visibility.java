@@ -54,7 +54,8 @@ record Visibility(DatabaseView database) {
 
   /// Null for what is no type; false where another type of this name comes first in the path.
   private @Nullable Boolean typeIsVisible(long oid) {
-    if (TypeCatalog.byOid(oid) instanceof TypeCatalog.PgType builtIn) {
+    TypeCatalog.PgType builtIn = TypeCatalog.byOid(oid);
+    if (builtIn != null) {
       return ExtensionCatalog.isVisible(ExtensionCatalog.ownerOfType(oid), database)
           && database.visibleType(builtIn.name()).isEmpty();
     }
