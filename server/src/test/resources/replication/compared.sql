@@ -1,5 +1,5 @@
 -- One statement text a line. The answers, and the messages that each line causes in publication p,
--- must be those of PostgreSQL. Within a transaction, rows change once and in the order of their keys.
+-- must be those of PostgreSQL. Within a statement, rows change in the order of their keys.
 CREATE TYPE mood AS ENUM ('sad', 'glad')
 CREATE DOMAIN short AS varchar(5)
 CREATE TABLE t (id int PRIMARY KEY, a text, n numeric(8,2), twice int GENERATED ALWAYS AS (id * 2) STORED)
@@ -85,6 +85,50 @@ TRUNCATE low
 TRUNCATE whole
 ALTER PUBLICATION p SET (publish_via_partition_root = false)
 DROP TABLE whole
+-- The order within a transaction.
+CREATE TABLE parent (id int PRIMARY KEY, u int UNIQUE); CREATE TABLE child (id int PRIMARY KEY, parent int REFERENCES parent ON UPDATE CASCADE ON DELETE CASCADE, note text); CREATE TABLE trail (what text)
+ALTER TABLE child REPLICA IDENTITY FULL; ALTER PUBLICATION p ADD TABLE parent, child, trail
+CREATE PROCEDURE churn() LANGUAGE plpgsql AS $$ BEGIN INSERT INTO parent VALUES (2, 2), (1, 1); INSERT INTO child VALUES (1, 1, 'n'); UPDATE parent SET id = 3 WHERE id = 1; UPDATE parent SET u = u WHERE id = 2; DELETE FROM parent WHERE id = 3; TRUNCATE child, parent; END $$
+ALTER PUBLICATION p SET (publish = '')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'update')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'delete')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert, update')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert, delete')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert, truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'update, delete')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'update, truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'delete, truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert, update, delete')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert, update, truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert, delete, truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'update, delete, truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+ALTER PUBLICATION p SET (publish = 'insert, update, delete, truncate')
+CALL churn() /* INSERT, UPDATE, DELETE, TRUNCATE */
+BEGIN; INSERT INTO parent VALUES (1, 1); SAVEPOINT s; DELETE FROM parent; TRUNCATE trail; ROLLBACK TO s; INSERT INTO parent VALUES (2, 2), (1, 3) ON CONFLICT (id) DO UPDATE SET u = excluded.u; COMMIT
+DO $$ BEGIN FOR i IN 1..4 LOOP BEGIN INSERT INTO trail VALUES (i); INSERT INTO parent VALUES (10 + i, i); EXCEPTION WHEN unique_violation THEN NULL; END; END LOOP; END $$
+CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO trail VALUES (TG_WHEN || TG_OP); RETURN coalesce(NEW, OLD); END $$
+CREATE TRIGGER early BEFORE INSERT OR UPDATE OR DELETE ON child FOR EACH ROW EXECUTE FUNCTION note(); CREATE TRIGGER late AFTER INSERT OR UPDATE OR DELETE ON child FOR EACH ROW EXECUTE FUNCTION note()
+BEGIN; INSERT INTO child VALUES (1, 1), (2, 2); UPDATE child SET note = 'x'; DELETE FROM child; COMMIT
+BEGIN; INSERT INTO parent VALUES (20, 20); ALTER TABLE parent ADD extra int DEFAULT 5; UPDATE parent SET u = 21 WHERE id = 20; ALTER TABLE parent DROP u; ALTER TABLE parent RENAME TO elder; INSERT INTO elder VALUES (21); COMMIT
+BEGIN; INSERT INTO trail VALUES ('sent'); ALTER PUBLICATION p DROP TABLE trail; INSERT INTO trail VALUES ('not sent'); COMMIT
+BEGIN; DELETE FROM elder WHERE id = 21; DROP TABLE elder, child, trail; COMMIT
 -- Refusals.
 CREATE PUBLICATION p
 CREATE PUBLICATION q FOR TABLE nowhere

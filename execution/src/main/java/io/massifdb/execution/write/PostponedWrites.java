@@ -1,6 +1,7 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Key;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class PostponedWrites implements DataAccess {
   private final List<Step> steps = new ArrayList<>(2);
   private final TableUsage usage;
+  private final Journal journal;
   private int keys;
   private long bytes;
 
@@ -32,8 +34,14 @@ public final class PostponedWrites implements DataAccess {
 
   private record Require(List<Key> keys, IntConsumer missing) implements Step {}
 
-  public PostponedWrites(TableUsage usage) {
+  public PostponedWrites(TableUsage usage, Journal journal) {
     this.usage = usage;
+    this.journal = journal;
+  }
+
+  @Override
+  public Journal journal() {
+    return journal;
   }
 
   @Override

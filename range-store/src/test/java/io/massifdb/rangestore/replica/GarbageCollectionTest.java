@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
@@ -61,6 +62,26 @@ class GarbageCollectionTest {
     assertThat(early.scan("a", "c")).isEqualTo("a=2");
     assertThat(h.begin().scan("a", "c")).isEqualTo("a=3");
     assertThat(collect(early.s)).isZero();
+  }
+
+  @Test
+  void journalsGoAlthoughNobodyDeletesThem() {
+    h.write("a", "1");
+    writeJournal();
+    Timestamp between = h.draw();
+    writeJournal();
+    assertThat(collect(between)).isEqualTo(1);
+    assertThat(collect(h.draw())).isEqualTo(1);
+    assertThat(versions()).isEqualTo(1);
+    assertThat(h.begin().read("a")).isEqualTo("1");
+  }
+
+  private void writeJournal() {
+    Client client = h.begin();
+    Key key = JournalKeys.of(new byte[] {'A'}, client.id, 1, 0);
+    client.anchor = key;
+    assertThat(client.onePhase(new Request.Put(key, new byte[1], ++client.sequence, null)))
+        .isInstanceOf(Answer.Committed.class);
   }
 
   @Test

@@ -5,6 +5,8 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -136,7 +138,7 @@ class ChangeStreamTest {
     }
     assertThat(first)
         .extracting(Message::text)
-        .containsExactly("B", "I t N[5, a]", "I t N[15, b]", "I t N[25, c]", "C");
+        .containsExactly("B", "I t N[25, c]", "I t N[15, b]", "I t N[5, a]", "C");
     assertThat(second).extracting(Message::text).containsExactly("B", "D t K[1, -]", "C");
     assertThat(Stream.concat(first.stream().skip(1), second.stream().skip(1)).map(Message::lsn))
         .isSorted()
@@ -175,7 +177,101 @@ class ChangeStreamTest {
         "BEGIN; UPDATE t SET v = 'x' WHERE id = 2; UPDATE t SET v = 'a' WHERE id = 3;"
             + " UPDATE t SET v = 'b' WHERE id = 2; UPDATE t SET id = 1 WHERE id = 4; COMMIT");
     assertThat(changes())
-        .containsExactly("D t K[3, -]", "D t K[4, -]", "U t N[2, b]", "I t N[1, c]", "I t N[3, a]");
+        .containsExactly("U t N[2, x]", "U t N[3, a]", "U t N[2, b]", "U t K[4, -] N[1, c]");
+    run(admin, "UPDATE t SET id = id + 1");
+    assertThat(changes())
+        .containsExactly("U t K[3, -] N[4, a]", "U t K[2, -] N[3, b]", "U t K[1, -] N[2, c]");
+    run(admin, "UPDATE t SET v = translate(v, 'ab', 'ba') WHERE id > 2");
+    assertThat(changes()).containsExactly("D t K[3, -]", "U t N[4, b]", "I t N[3, a]");
+  }
+
+  @Test
+  void aTransactionThatWroteBeforeThePublicationSendsItsNetEffect() throws Exception {
+    run(
+        admin,
+        "DROP PUBLICATION p",
+        "CREATE UNIQUE INDEX ON t (lower(v))",
+        "INSERT INTO t VALUES (1, 'a'), (2, 'b')");
+    try (Connection early = CLUSTER.connect(1)) {
+      run(early, "BEGIN ISOLATION LEVEL READ COMMITTED", "UPDATE t SET v = 'c' WHERE id = 2");
+      run(admin, "CREATE PUBLICATION p FOR ALL TABLES WITH (publish = 'insert, update')");
+      createSlot();
+      run(early, "UPDATE t SET v = 'B' WHERE id = 1", "COMMIT");
+    }
+    assertThat(changes()).containsExactly("D t K[2, -]", "U t N[1, B]", "I t N[2, c]");
+  }
+
+  @Test
+  void batchesAndCopiesKeepTheirPlaceInTheTransaction() throws Exception {
+    createSlot();
+    try (Connection session = CLUSTER.connect(1);
+        var insert = session.prepareStatement("INSERT INTO t VALUES (?, 'batch')")) {
+      session.setAutoCommit(false);
+      for (int id : List.of(3, 2, 1)) {
+        insert.setInt(1, id);
+        insert.addBatch();
+      }
+      insert.executeBatch();
+      run(session, "DELETE FROM t WHERE id = 2");
+      session
+          .unwrap(PGConnection.class)
+          .getCopyAPI()
+          .copyIn("COPY t FROM STDIN", new StringReader("2\tcopy\n"));
+      session.commit();
+    }
+    assertThat(changes())
+        .containsExactly(
+            "I t N[3, batch]",
+            "I t N[2, batch]",
+            "I t N[1, batch]",
+            "D t K[2, -]",
+            "I t N[2, copy]");
+  }
+
+  @Test
+  void aFirstCopyThatPoliciesWouldFilterFails() throws Exception {
+    run(
+        admin,
+        "INSERT INTO t VALUES (1, 'a')",
+        "ALTER TABLE t ENABLE ROW LEVEL SECURITY",
+        "CREATE USER copier REPLICATION",
+        "GRANT SELECT ON t TO copier");
+    try (Connection copier = replication(0, "copier")) {
+      var copy = copier.unwrap(PGConnection.class).getCopyAPI();
+      assertState("42501", () -> copy.copyOut("COPY t TO STDOUT", new StringWriter()));
+      assertState(
+          "42501",
+          () ->
+              copy.copyOut(
+                  "COPY (SELECT id FROM ONLY t WHERE id > 0) TO STDOUT", new StringWriter()));
+      run(admin, "ALTER ROLE copier BYPASSRLS");
+      assertThat(copy.copyOut("COPY t TO STDOUT", new StringWriter())).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void changesOfPartitionsThatAreNotSentGiveAWarning() throws Exception {
+    run(
+        admin,
+        "ALTER PUBLICATION p SET (publish_via_partition_root)",
+        "CREATE TABLE whole (id int PRIMARY KEY, v text) PARTITION BY LIST (id)",
+        "CREATE TABLE one PARTITION OF whole FOR VALUES IN (1)");
+    try (var statement = admin.createStatement()) {
+      for (String sql :
+          List.of(
+              "ALTER TABLE whole ATTACH PARTITION t DEFAULT",
+              "TRUNCATE t",
+              "ALTER TABLE whole DETACH PARTITION t",
+              "DROP TABLE one")) {
+        statement.execute(sql);
+        assertThat((Throwable) statement.getWarnings())
+            .as(sql)
+            .hasMessageContaining("does not send");
+      }
+      statement.execute(
+          "CREATE TABLE one PARTITION OF whole DEFAULT; TRUNCATE whole; DROP TABLE whole");
+      assertThat((Throwable) statement.getWarnings()).isNull();
+    }
   }
 
   @Test

@@ -225,6 +225,9 @@ public enum PlantedBug {
   CHANGE_LOG_WITHOUT_FLOOR(
       "the log of written keys answers for the time before it began",
       no("rangestore.changes.ChangeLog", "missesUpTo")),
+  ORDER_NOT_RECORDED(
+      "a transaction keeps no journal for a published table",
+      no("sqlengine.replication.record.SessionJournal", "isPublished")),
   HOLDS_IGNORED(
       "garbage collection takes every hold for lost", yes("cluster.holds.Holds", "isLost")),
   HOLD_NOT_FENCED(
@@ -268,6 +271,7 @@ public enum PlantedBug {
           case CHANGES_NOT_SEALED,
               CHANGES_PASS_INTENTS,
               CHANGE_LOG_WITHOUT_FLOOR,
+              ORDER_NOT_RECORDED,
               HOLDS_IGNORED,
               HOLD_NOT_FENCED ->
               List.of(WorkloadKind.CHANGES);

@@ -1,6 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.history.Fate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,16 +38,39 @@ final class ChangeHistory {
   /** Null: the row does not exist. */
   record RowChange(@Nullable Long before, @Nullable Long after) {}
 
-  /** A transaction as a consumer got it. */
-  record Delivered(Set<String> truncated, Map<Row, RowChange> rows) {
+  /**
+   * A transaction as a consumer got it.
+   *
+   * @param rows the net changes
+   * @param order the row of each change, for a consumer that is promised their order
+   */
+  record Delivered(Set<String> truncated, Map<Row, RowChange> rows, List<Row> order) {
     Delivered() {
-      this(new TreeSet<>(), new TreeMap<>());
+      this(new TreeSet<>(), new TreeMap<>(), new ArrayList<>());
     }
 
     void add(Row row, RowChange change) {
       if (rows.put(row, change) != null) {
         throw new InvariantViolation("a transaction changes " + row + " twice");
       }
+    }
+
+    /** A row may change again, but only from what its last change left. */
+    void addInOrder(Row row, RowChange change) {
+      order.add(row);
+      RowChange earlier = rows.remove(row);
+      if (earlier != null && !Objects.equals(earlier.after(), change.before())) {
+        throw new InvariantViolation(change + " of " + row + " comes after " + earlier);
+      }
+      Long before = earlier == null ? change.before() : earlier.before();
+      if (before != null || change.after() != null) {
+        rows.put(row, new RowChange(before, change.after()));
+      }
+    }
+
+    void truncate(String table) {
+      truncated.add(table);
+      rows.keySet().removeIf(row -> row.table().equals(table));
     }
 
     boolean isEmpty() {
@@ -61,6 +85,9 @@ final class ChangeHistory {
     /** True: it holds the tag afterwards. False: it is deleted. */
     final Map<Row, Boolean> rows = new TreeMap<>();
 
+    /** The row of each change, in the order of the statements. */
+    final List<Row> order = new ArrayList<>();
+
     final long begunTick;
     long endedTick = Long.MAX_VALUE;
     Fate fate = Fate.UNKNOWN;
@@ -70,6 +97,11 @@ final class ChangeHistory {
 
     Written(long begunTick) {
       this.begunTick = begunTick;
+    }
+
+    void note(Row row, boolean holdsTag) {
+      rows.put(row, holdsTag);
+      order.add(row);
     }
   }
 
@@ -129,6 +161,12 @@ final class ChangeHistory {
         source.rows,
         source.truncated,
         transaction);
+    require(
+        transaction.order().isEmpty() || transaction.order().equals(source.order),
+        "transaction %d changed %s in turn, but comes as %s",
+        tag,
+        source.order,
+        transaction.order());
     require(positionsByTag.put(tag, position) == null, "transaction %d comes twice", tag);
     require(
         source.saw == null || source.saw.equals(mirror),

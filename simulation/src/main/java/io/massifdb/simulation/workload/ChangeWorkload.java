@@ -127,7 +127,7 @@ final class ChangeWorkload implements Workload {
   /** A point write. */
   private static Fate updateOne(Actor actor, long tag, Written writes) {
     long id = actor.random().nextInt(IDS);
-    writes.rows.put(new Row(CHANGING, id), true);
+    writes.note(new Row(CHANGING, id), true);
     return actor.alone(
         answer -> writes.rows.keySet().removeIf(_ -> answer.tag().equals("UPDATE 0")),
         "UPDATE changing SET tag = $1 WHERE id = $2",
@@ -144,9 +144,12 @@ final class ChangeWorkload implements Workload {
         upsert(actor, CHANGING, 0, random.nextInt(IDS), -tag);
         var _ = actor.query("ROLLBACK TO detour");
       }
+      if (random.chance(0.15)) {
+        passThrough(actor, tag, writes);
+      }
       if (random.chance(0.25)) {
         if (actor.query("DELETE FROM changing WHERE id = $1", id).tag().equals("DELETE 1")) {
-          writes.rows.put(new Row(CHANGING, id), false);
+          writes.note(new Row(CHANGING, id), false);
         }
       } else {
         long last = random.chance(0.2) ? id + random.nextInt(IDS - (int) id) : id;
@@ -159,6 +162,16 @@ final class ChangeWorkload implements Workload {
       upsert(actor, JOURNAL, tag, tag, tag);
       note(writes, JOURNAL, tag, tag);
     }
+  }
+
+  /** A row comes, changes its key and goes. Only the order of the changes shows it. */
+  private static void passThrough(Actor actor, long tag, Written writes) {
+    Row first = new Row(JOURNAL, -2 * tag);
+    Row second = new Row(JOURNAL, first.id() - 1);
+    upsert(actor, JOURNAL, first.id(), first.id(), tag);
+    var _ = actor.query("UPDATE journal SET id = id - 1 WHERE id = $1", first.id());
+    var _ = actor.query("DELETE FROM journal WHERE id = $1", second.id());
+    writes.order.addAll(List.of(first, first, second, second));
   }
 
   /** With a small write buffer the rows are ingested, beneath the commit. */
@@ -198,7 +211,7 @@ final class ChangeWorkload implements Workload {
 
   private static void note(Written writes, String table, long first, long last) {
     for (long id = first; id <= last; id++) {
-      writes.rows.put(new Row(table, id), true);
+      writes.note(new Row(table, id), true);
     }
   }
 

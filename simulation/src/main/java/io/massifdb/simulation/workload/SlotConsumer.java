@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a replication slot by SQL, through whichever node a client is connected to: it peeks at the
@@ -91,20 +92,33 @@ final class SlotConsumer {
         int count = message.getInt();
         var _ = message.get();
         for (int i = 0; i < count; i++) {
-          transaction.truncated().add(table(message));
+          transaction.truncate(table(message));
         }
       }
       case 'I', 'U', 'D' -> {
         String table = table(message);
         List<Long> before = kind == 'I' ? null : tuple(message);
         List<Long> after = kind == 'D' ? null : tuple(message);
-        transaction.add(
-            new Row(table, Objects.requireNonNullElse(before, after).getFirst()),
-            new RowChange(
-                before == null ? null : before.getLast(), after == null ? null : after.getLast()));
+        if (before != null && after != null && !before.getFirst().equals(after.getFirst())) {
+          add(table, before, null, transaction);
+          add(table, null, after, transaction);
+        } else {
+          add(table, before, after, transaction);
+        }
       }
       default -> throw new InvariantViolation("the slot sends a message of kind " + kind);
     }
+  }
+
+  private static void add(
+      String table,
+      @Nullable List<Long> before,
+      @Nullable List<Long> after,
+      Delivered transaction) {
+    transaction.addInOrder(
+        new Row(table, Objects.requireNonNullElse(before, after).getFirst()),
+        new RowChange(
+            before == null ? null : before.getLast(), after == null ? null : after.getLast()));
   }
 
   private String table(ByteBuffer message) {

@@ -32,6 +32,7 @@ import io.massifdb.sqlengine.copy.BulkLoads;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.replication.record.SessionJournal;
 import io.massifdb.sqlengine.routine.SessionRoutines;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -64,6 +65,7 @@ public final class PlanExecutor {
   private final InternalExecutor own;
   private final BulkLoads bulk;
   private final SessionTriggers triggers;
+  private final SessionJournal journal;
   private boolean followed;
 
   public PlanExecutor(
@@ -77,6 +79,7 @@ public final class PlanExecutor {
     this.resources = resources;
     this.plans = new SessionPlans(session, services, transaction);
     this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
+    this.journal = new SessionJournal(transaction, services.settings());
     this.bulk = new BulkLoads(session, services, transaction);
     this.triggers = new SessionTriggers(session, transaction, this);
   }
@@ -95,6 +98,10 @@ public final class PlanExecutor {
 
   public TableUsage usage() {
     return session.usage().tables();
+  }
+
+  public SessionJournal journal() {
+    return journal;
   }
 
   public SessionTriggers triggers() {
@@ -304,7 +311,8 @@ public final class PlanExecutor {
             && !followed
             && !transaction.nesting().isNested();
     return new ExecutionContext(
-        new TransactionAccess(transaction.open(), alone, guards, services.flows(), usage()),
+        new TransactionAccess(
+            transaction.open(), alone, guards, services.flows(), usage(), journal),
         evaluation,
         memoryBudget(),
         session.usage().spill(),

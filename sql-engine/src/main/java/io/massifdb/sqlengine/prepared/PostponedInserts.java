@@ -89,7 +89,7 @@ final class PostponedInserts {
   void add(Portal portal, PlannedStatement plan, boolean begins) {
 
     long mark = writer.mark();
-    PostponedWrites writes = new PostponedWrites(executor.usage());
+    PostponedWrites writes = new PostponedWrites(executor.usage(), executor.journal());
     EvaluationContext evaluation = executor.evaluation(portal.parameters());
     ResultCursor cursor = executor.openPostponed(plan, evaluation, writes);
     portal.open(cursor);

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.restore;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.ddl.job.JobRun;
 import io.massifdb.ddl.lease.StaleCatalogException;
@@ -17,6 +18,7 @@ import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -55,7 +57,8 @@ final class Publishing {
   Restoration check() {
     Transaction reader = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
     try {
-      Restoration restoration = Restoration.of(selection, ids, services.catalog().read(reader));
+      Restoration restoration =
+          publications().applyTo(Restoration.of(selection, ids, services.catalog().read(reader)));
       keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
       return restoration;
     } finally {
@@ -94,9 +97,18 @@ final class Publishing {
     keptDatabases().forEach(database -> moveLargeObjects(writer, database, run));
     catalog.catchUp(writer);
     CatalogDraft draft = catalog.draft(catalog.latest());
-    catalog.change(writer, draft, Restoration.of(selection, ids, draft.recording()).catalog());
+    RestoredPublications publications = publications();
+    CatalogSnapshot restored =
+        publications.applyTo(Restoration.of(selection, ids, draft.recording())).catalog();
+    catalog.change(writer, draft, restored);
+    publications.record(restored, writer);
     run.commitTo(writer);
     return catalog.write(writer, draft);
+  }
+
+  private RestoredPublications publications() {
+    return new RestoredPublications(
+        selection, ids, services.settings().isActive(FormatFeature.ORDERED_CHANGES));
   }
 
   /** Those that keep their ids. Sessions see their large objects, which are ingested elsewhere. */

@@ -24,6 +24,7 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.largeobject.LargeObjectOwners;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.ReplicationDdl;
+import io.massifdb.sqlengine.replication.record.DdlJournal;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.Attempts;
@@ -65,6 +66,7 @@ public final class DdlRunner {
   private final DdlDispatcher dispatcher;
   private final DdlFences fences;
   private final DdlRows rows;
+  private final DdlJournal journal;
   private final DatabaseUse databaseUse;
 
   /** Of a CREATE TABLE AS; -1 when it made none. */
@@ -88,6 +90,7 @@ public final class DdlRunner {
     this.dispatcher = new DdlDispatcher(transaction, executor, services);
     this.fences = new DdlFences(session, transaction);
     this.rows = new DdlRows(services, transaction, executor, contexts);
+    this.journal = new DdlJournal(transaction, executor, services.spill(), writer);
     this.databaseUse =
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check);
   }
@@ -188,7 +191,8 @@ public final class DdlRunner {
       transaction.change(executor.routines().validated(before, after), List.of());
     }
     planGeneratedColumns(before, after);
-    rows.adapt(statement, change, before, own, knownEmpty);
+    SchemaChange made = change;
+    journal.adapting(made, before, () -> rows.adapt(statement, made, before, own, knownEmpty));
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
   }
 
@@ -286,6 +290,7 @@ public final class DdlRunner {
     after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
     executor.triggers().requireIdle("TRUNCATE", before, after);
     transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
+    journal.truncated(emptied);
   }
 
   private static boolean isSplit(Statement.Alter alter) {

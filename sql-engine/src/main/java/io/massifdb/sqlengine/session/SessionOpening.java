@@ -19,6 +19,7 @@ import io.massifdb.sqlengine.settings.SessionStart;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.usage.SessionUsage;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -63,11 +64,13 @@ final class SessionOpening {
     settings.fix("is_superuser", identity.superuser() ? "on" : "off");
     settings.fix(
         SettingDefinition.SLOW_STATEMENTS, Long.toString(services.telemetry().slowMillis()));
-    SessionStart start =
-        new SessionStart(
-            settings,
-            DefaultSettings.of(services.catalog().latest(), databaseId, login),
-            parameters);
+    Map<String, String> defaults =
+        new LinkedHashMap<>(DefaultSettings.of(services.catalog().latest(), databaseId, login));
+    if (ReplicationCommands.areAskedFor(parameters)) {
+      // Streams ignore policies, so a first copy that they filter must fail rather than lack rows.
+      defaults.putIfAbsent("row_security", "off");
+    }
+    SessionStart start = new SessionStart(settings, defaults, parameters);
     start.settings();
     writer.filterNotices(settings::wantsNotice);
     this.activity = new ShownActivity(services::nowMicros, settings.get("application_name"));

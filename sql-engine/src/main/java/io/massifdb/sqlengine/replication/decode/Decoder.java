@@ -9,10 +9,8 @@ import io.massifdb.execution.feed.FeedEvent;
 import io.massifdb.execution.feed.FeedScope;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.changes.Change;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.replication.pgoutput.Messages;
 import io.massifdb.sqlengine.replication.pgoutput.OutputOptions;
@@ -33,19 +31,16 @@ public final class Decoder implements AutoCloseable {
   private final SqlServices services;
   private final long databaseId;
   private final OutputOptions options;
-  private final Messages messages;
   private final Listener listener;
   private final ChangeFeed feed;
   private final Map<Long, TableShape> described = new TreeMap<>();
 
-  /** What was published before the transaction that is being read, and what after it. */
-  private PublishedSchema before = PublishedSchema.NONE;
+  /** What is published once the transaction that is being read has committed. */
+  private PublishedSchema published;
 
-  private PublishedSchema after;
   private @Nullable Timestamp aheadAt;
-  private PublishedSchema ahead = PublishedSchema.NONE;
-  private final Map<Long, PublishedSchema.Move> moves = new TreeMap<>();
-  private @Nullable DecodedTransaction open;
+  private PublishedSchema ahead;
+  private @Nullable TransactionDecoder open;
   private Timestamp position;
 
   /** The decoder's user. */
@@ -67,13 +62,16 @@ public final class Decoder implements AutoCloseable {
     this.services = services;
     this.databaseId = databaseId;
     this.options = options;
-    this.messages = messages;
     this.listener = listener;
     this.position = start;
-    this.before = schemaAt(start);
-    this.after = before;
+    this.ahead =
+        PublishedSchema.empty(
+            new PublishedSchema.Source(
+                databaseId, options.publications(), services.planner(), messages));
+    this.published = ahead;
+    this.published = schemaAt(start);
     for (String name : options.publications()) {
-      if (!exists(name, before.catalog()) && !exists(name, services.catalog().latest())) {
+      if (!exists(name, published.catalog()) && !exists(name, services.catalog().latest())) {
         throw PublishedTable.undefined(name);
       }
     }
@@ -105,9 +103,9 @@ public final class Decoder implements AutoCloseable {
           return null;
         }
         case FeedEvent.Begin begin -> begin(begin);
-        case FeedEvent.Row row -> add(row.change(), requireNonNull(open));
+        case FeedEvent.Row row -> requireNonNull(open).add(row.change());
         case FeedEvent.Commit _ -> {
-          return commit(requireNonNull(open));
+          return commit(requireNonNull(open).finish());
         }
       }
       listener.tend();
@@ -139,62 +137,20 @@ public final class Decoder implements AutoCloseable {
   }
 
   private void begin(FeedEvent.Begin begin) {
-    DecodedTransaction transaction =
-        new DecodedTransaction(begin.commit(), messages, services.spill());
-    open = transaction;
-    if (!begin.triggered()) {
-      return;
-    }
-    after = schemaAt(begin.commit());
-    for (String name : options.publications()) {
-      if (exists(name, before.catalog()) && !exists(name, after.catalog())) {
-        listener.warn("publication \"" + name + "\" was dropped or renamed, and sends no more");
+    PublishedSchema before = published;
+    if (begin.triggered()) {
+      published = schemaAt(begin.commit());
+      for (String name : options.publications()) {
+        if (exists(name, before.catalog()) && !exists(name, published.catalog())) {
+          listener.warn("publication \"" + name + "\" was dropped or renamed, and sends no more");
+        }
       }
     }
-    after
-        .tables()
-        .forEach((id, shape) -> {
-          PublishedSchema.Move move = before.moveTo(shape);
-          moves.put(id, move);
-          if (move == PublishedSchema.Move.TRUNCATED && before.announcesTruncate(shape, after)) {
-            transaction.truncate(shape);
-          } else if (move == PublishedSchema.Move.REWRITTEN) {
-            TableShape older = requireNonNull(before.tables().get(id));
-            new Rewrite(services.history().changes(), older, shape, begin.commit(), listener::tend)
-                .addTo(transaction);
-          }
-        });
-  }
-
-  private void add(Change change, DecodedTransaction transaction) {
-    long tableId = KeyCodec.tableId(change.key().bytes());
-    TableShape older = before.tables().get(tableId);
-    // A table that this transaction dropped or unpublished still sends what it did before.
-    TableShape shape = after.tables().getOrDefault(tableId, older);
-    if (shape == null
-        || !shape.span().contains(change.key())
-        || moves.get(tableId) == PublishedSchema.Move.REWRITTEN) {
-      return;
-    }
-    if (older == null || !older.span().equals(shape.span())) {
-      older = shape;
-    }
-    byte[] old = change.before();
-    byte[] value = change.value();
-    if (old == null) {
-      transaction.insert(shape, shape.decode(change.key(), requireNonNull(value)));
-    } else if (value == null) {
-      transaction.delete(older, older.decode(change.key(), old));
-    } else {
-      transaction.update(
-          older, older.decode(change.key(), old), shape, shape.decode(change.key(), value));
-    }
+    open = new TransactionDecoder(begin, before, published, services, listener);
   }
 
   private @Nullable DecodedTransaction commit(DecodedTransaction transaction) {
     open = null;
-    before = after;
-    moves.clear();
     position = transaction.commit();
     return transaction.size() == 0 ? null : transaction;
   }
@@ -206,13 +162,7 @@ public final class Decoder implements AutoCloseable {
   /** The feed and this class ask for the same timestamp in turn. */
   private PublishedSchema schemaAt(Timestamp at) {
     if (!at.equals(aheadAt)) {
-      ahead =
-          before.under(
-              services.history().catalogAt(at),
-              databaseId,
-              options.publications(),
-              services.planner(),
-              messages);
+      ahead = published.under(services.history().catalogAt(at));
       aheadAt = at;
     }
     return ahead;
@@ -232,7 +182,7 @@ public final class Decoder implements AutoCloseable {
     /** Rows that were loaded in bulk carry no commit timestamp, so the feed reads them whole. */
     @Override
     public List<KeySpan> filledAt(Timestamp commit) {
-      // The feed asks ahead of what it has delivered, so the field before may be older.
+      // The feed asks ahead of what it has delivered, so the field published may be older.
       PublishedSchema earlier = schemaAt(new Timestamp(commit.value() - 1));
       return schemaAt(commit).tables().values().stream()
           .filter(shape ->

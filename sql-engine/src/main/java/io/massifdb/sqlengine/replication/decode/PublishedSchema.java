@@ -5,64 +5,74 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.replication.pgoutput.Messages;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a stream's publications publish under one version of the catalog.
  *
- * @param tables by id
+ * @param tables by id; a partitioned table is among them if rows are sent under its name
  */
-record PublishedSchema(CatalogSnapshot catalog, Map<Long, TableShape> tables) {
-  static final PublishedSchema NONE = new PublishedSchema(CatalogSnapshot.empty(), Map.of());
+record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableShape> tables) {
+  /** What stays the same for all of a stream. */
+  record Source(
+      long databaseId, List<String> publications, StatementPlanner planner, Messages messages) {}
 
-  /** The same under a later catalog. A table that has not changed keeps its shape object. */
-  PublishedSchema under(
-      CatalogSnapshot later,
-      long databaseId,
-      List<String> publications,
-      StatementPlanner planner,
-      Messages messages) {
+  static PublishedSchema empty(Source source) {
+    return new PublishedSchema(source, CatalogSnapshot.empty(), Map.of());
+  }
+
+  /** The same under a later catalog. */
+  PublishedSchema under(CatalogSnapshot later) {
     Map<Long, TableShape> shapes = new TreeMap<>();
-    for (TableDescriptor table : later.tables(databaseId)) {
-      List<PublishedTable> sources =
-          PublishedTable.of(table, later).stream()
-              .filter(it -> publications.contains(it.publication().name()))
-              .sorted(
-                  Comparator.comparingInt(it -> PartitionTree.ancestors(later, it.sentAs()).size()))
-              .toList();
-      if (!sources.isEmpty() && !table.isPartitioned()) {
-        TableShape known = tables.get(table.id());
-        String schema = later.schema(sources.getFirst().sentAs().schemaId()).orElseThrow().name();
-        shapes.put(
-            table.id(),
-            known != null && known.isMadeOf(sources, schema)
-                ? known
-                : new TableShape(sources, later, planner, messages));
+    for (TableDescriptor table : later.tables(source.databaseId())) {
+      TableShape shape = shape(table, later);
+      if (shape != null) {
+        shapes.put(table.id(), shape);
       }
     }
-    return new PublishedSchema(later, shapes);
+    return new PublishedSchema(source, later, shapes);
   }
 
-  /**
-   * Whether a TRUNCATE is sent for the table. One that is sent as its root speaks for all
-   * partitions, once, and only if all were emptied.
-   */
-  boolean announcesTruncate(TableShape shape, PublishedSchema after) {
-    List<TableDescriptor> leaves = PartitionTree.leaves(after.catalog, shape.table().descriptor());
-    return leaves.getFirst().id() == shape.descriptor().id()
-        && leaves.stream()
-            .map(it -> after.tables.get(it.id()))
-            .allMatch(it -> it != null && moveTo(it) == Move.TRUNCATED);
+  /** Null if the table is not published there. One that has not changed keeps its shape object. */
+  @Nullable TableShape shape(TableDescriptor table, CatalogSnapshot other) {
+    List<PublishedTable> sources =
+        PublishedTable.of(table, other).stream()
+            .filter(it -> source.publications().contains(it.publication().name()))
+            .filter(it -> it.publication().viaRoot() || !table.isPartitioned())
+            .sorted(
+                Comparator.comparingInt(it -> PartitionTree.ancestors(other, it.sentAs()).size()))
+            .toList();
+    if (sources.isEmpty()
+        || (table.isPartitioned() && sources.getFirst().sentAs().id() != table.id())) {
+      return null;
+    }
+    TableShape known = tables.get(table.id());
+    String schema = other.schema(sources.getFirst().sentAs().schemaId()).orElseThrow().name();
+    return known != null && known.isMadeOf(sources, schema)
+        ? known
+        : new TableShape(sources, other, source.planner(), source.messages());
   }
 
+  /** The rows and the journals. */
   List<KeySpan> spans() {
-    return tables.values().stream().map(TableShape::span).toList();
+    List<KeySpan> spans = new ArrayList<>();
+    tables.forEach((id, shape) -> {
+      if (!shape.descriptor().isPartitioned()) {
+        spans.add(shape.span());
+      }
+      spans.add(JournalKeys.span(KeyCodec.tablePrefix(id)));
+    });
+    return spans;
   }
 
   /** What a commit did to the place of a table's rows. */
@@ -81,6 +91,9 @@ record PublishedSchema(CatalogSnapshot catalog, Map<Long, TableShape> tables) {
   Move moveTo(TableShape after) {
     TableDescriptor table = after.descriptor();
     TableDescriptor old = catalog.table(table.id()).orElse(null);
+    if (table.isPartitioned()) {
+      return Move.NONE;
+    }
     if (old == null) {
       return Move.CREATED;
     }

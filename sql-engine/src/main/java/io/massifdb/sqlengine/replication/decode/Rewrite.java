@@ -1,15 +1,15 @@
 package io.massifdb.sqlengine.replication.decode;
 
-import static java.util.Objects.requireNonNull;
-
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.changes.ChangePage;
 import io.massifdb.kvapi.changes.ChangePosition;
 import io.massifdb.kvapi.changes.ChangeQuery;
+import io.massifdb.sqlengine.replication.RowVersions;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
@@ -21,8 +21,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes a commit that copied a table's rows to a new primary index. The store cannot tell the
- * copies from the transaction's own changes, so this class compares the table before and after.
+ * Finds the changes of a commit without a journal that copied a table to a new primary index. The
+ * store cannot tell the copies from the transaction's own changes, so this class compares the table
+ * before and after.
  *
  * @param tend called for each row, so that the caller can serve its client or give up
  */
@@ -31,27 +32,20 @@ record Rewrite(
   private static final Duration PAGE_BUDGET = Duration.ofSeconds(2);
 
   /** Hears of a row that differs; either side is null where there is no row. */
-  private interface Differences {
+  interface Differences {
     void accept(@Nullable Object @Nullable [] old, @Nullable Object @Nullable [] row);
   }
 
-  void addTo(DecodedTransaction transaction) {
-    if (isReplaced()) {
-      transaction.truncate(shape);
-      for (Rows rows = new Rows(shape, commit); rows.peek() != null; ) {
-        transaction.insert(shape, rows.take());
-      }
-      return;
+  /** Returns true if it has reported all rows as new, which must then follow a truncation. */
+  boolean report(Differences differences) {
+    if (!isReplaced()) {
+      compare(differences);
+      return false;
     }
-    compare((old, row) -> {
-      if (old == null) {
-        transaction.insert(shape, requireNonNull(row));
-      } else if (row == null) {
-        transaction.delete(older, old);
-      } else {
-        transaction.update(older, old, shape, row);
-      }
-    });
+    for (Rows rows = new Rows(shape, commit); rows.peek() != null; ) {
+      differences.accept(null, rows.take());
+    }
+    return true;
   }
 
   /** Without a replica identity, a consumer can only be given the whole table again. */
@@ -110,7 +104,9 @@ record Rewrite(
         tend.run();
         try {
           ChangePage read = reader.page(query, resume, PAGE_BUDGET);
-          read.changes().forEach(it -> page.add(of.decode(it.key(), requireNonNull(it.value()))));
+          read.changes()
+              .forEach(it ->
+                  page.add(RowVersions.decode(of.layout(), new KeyValue(it.key(), it.value()))));
           resume = read.resume();
           lastPage = resume == null;
         } catch (TransactionUnavailableException _) {

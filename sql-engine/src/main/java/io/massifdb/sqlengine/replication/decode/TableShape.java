@@ -1,9 +1,12 @@
 package io.massifdb.sqlengine.replication.decode;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
@@ -12,12 +15,12 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
-import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
-import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.replication.RowVersions;
 import io.massifdb.sqlengine.replication.pgoutput.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +38,6 @@ final class TableShape {
   private final TableDescriptor descriptor;
   private final TableLayout layout;
   private final Messages.Table table;
-  private final List<byte[]> sentAsDescription;
   private final List<byte[]> description;
   private final int[] ordinals;
 
@@ -64,8 +66,7 @@ final class TableShape {
     }
     this.layout = TableLayout.of(descriptor, schema);
     this.table = new Messages.Table(sentAs, schema, columns, ReplicaIdentity.columnIds(descriptor));
-    this.sentAsDescription = messages.describe(table, catalog);
-    this.description = new ArrayList<>(sentAsDescription);
+    this.description = new ArrayList<>(messages.describe(table, catalog));
     if (sentAs.id() != descriptor.id()) {
       // As in PostgreSQL, a partition is described too, though no row is sent under its name.
       description.addAll(
@@ -126,19 +127,32 @@ final class TableShape {
     return table.descriptor().id() != descriptor.id();
   }
 
-  /** The part of the description that concerns the table under whose name rows are sent. */
-  List<byte[]> sentAsDescription() {
-    return sentAsDescription;
-  }
-
   KeySpan span() {
     return layout.primary().span();
   }
 
-  @Nullable Object[] decode(Key key, byte[] value) {
-    @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
-    layout.primary().decode(key.bytes(), value, row);
-    return row;
+  @Nullable Object @Nullable [] decode(@Nullable KeyValue stored) {
+    return stored == null ? null : RowVersions.decode(layout, stored);
+  }
+
+  /** The stored columns that the entries of an index depend on. */
+  List<ColumnDescriptor> inputsOf(IndexLayout index) {
+    IndexDescriptor defined = descriptor.findIndex(index.indexId()).orElseThrow();
+    List<Integer> ids = new ArrayList<>(defined.columnIds());
+    if (defined.conditionColumnId() != 0) {
+      ids.add(defined.conditionColumnId());
+    }
+    List<ColumnDescriptor> inputs = new ArrayList<>();
+    for (int id : ids) {
+      ColumnDescriptor column = descriptor.column(id);
+      String expression = column.defaultSql();
+      if (column.hidden() && expression != null) {
+        StoredText.ownColumns(expression).forEach(it -> inputs.add(descriptor.column(it)));
+      } else {
+        inputs.add(column);
+      }
+    }
+    return inputs;
   }
 
   /** The values of the published columns. */
@@ -154,8 +168,14 @@ final class TableShape {
     return filters.containsKey(action);
   }
 
+  /** The row, or null unless it is sent for this action. */
+  @Nullable Object @Nullable [] ifPublished(
+      Publication.Action action, @Nullable Object @Nullable [] row) {
+    return row != null && publishes(action, row) ? row : null;
+  }
+
   /** Filters run in UTC, so that every replay sends the same rows. */
-  boolean publishes(Publication.Action action, @Nullable Object[] row) {
+  private boolean publishes(Publication.Action action, @Nullable Object[] row) {
     List<CompiledExpression> anyOf = filters.get(action);
     if (anyOf == null || anyOf.isEmpty()) {
       return anyOf != null;
@@ -184,32 +204,8 @@ final class TableShape {
             !Objects.deepEquals(row[descriptor.ordinal(id)], old[older.descriptor.ordinal(id)]));
   }
 
-  /**
-   * Whether a consumer that has the older row and makes the same schema change has this row. A
-   * column that changed its type is found by name.
-   */
+  /** See {@link RowVersions#showSame}. */
   boolean showsSame(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
-    for (ColumnDescriptor column : table.columns()) {
-      ColumnDescriptor was =
-          older
-              .descriptor
-              .findColumn(column.id())
-              .or(() -> older.descriptor.column(column.name()))
-              .orElse(null);
-      String before =
-          was == null ? column.missing() : text(old[older.descriptor.ordinal(was.id())], was);
-      if (!Objects.equals(before, text(row[descriptor.ordinal(column.id())], column))) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static @Nullable String text(@Nullable Object value, ColumnDescriptor column) {
-    return value == null
-        ? null
-        : column.type().kind().isRegistered()
-            ? value.toString()
-            : TextFormat.format(value, column.type(), EvaluationContext.NONE);
+    return RowVersions.showSame(table.columns(), descriptor, row, older.descriptor, old);
   }
 }
