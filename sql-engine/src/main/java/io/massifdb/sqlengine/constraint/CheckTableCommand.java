@@ -117,10 +117,7 @@ public final class CheckTableCommand {
           SqlState.WRONG_OBJECT_TYPE,
           "\"" + table.name() + "\" is not a table or materialized view");
     }
-    // In a read of the past, today's owner decides.
-    CatalogSnapshot now =
-        transaction.readsPast() ? services.catalog().latest() : transaction.catalog();
-    if (!session.user().rights().owns(now.table(table.id()).orElse(table).owner())) {
+    if (!session.user().rights().ownsRelation(table)) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "must be owner of " + table.kindName() + " " + table.name());

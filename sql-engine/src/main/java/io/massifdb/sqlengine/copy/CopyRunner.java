@@ -174,6 +174,7 @@ public final class CopyRunner {
     List<SqlType> types = plan.types();
     List<String> names = plan.columns().stream().map(MessageWriter.Column::name).toList();
     options.requireColumns(names);
+    executor.requireRights(plan);
     writer.copyOut(types.size(), options.formatCode());
     if (options.binary()) {
       writer.copyData(BinaryCopy.header());

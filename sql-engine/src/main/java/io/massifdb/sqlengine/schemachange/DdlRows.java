@@ -130,7 +130,7 @@ final class DdlRows {
     String sql = view.viewSql();
     if (statement.withData() && sql != null) {
       CatalogSnapshot catalog = transaction.catalog();
-      Rights owner = Rights.of(catalog, view.owner(), /* trusted= */ true);
+      Rights owner = contexts.of(catalog).rights().ofViewOwner(view.owner());
       AccessCheck.require(
           executor.plans().under(catalog, sql, List.of(), owner).accesses().stream()
               .filter(Access.OnRelation.class::isInstance)
