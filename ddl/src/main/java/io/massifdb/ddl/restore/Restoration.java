@@ -87,7 +87,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
 
   private static Descriptor adapted(Descriptor descriptor, RestoreRequest request) {
     if (request.isOfTables() && descriptor instanceof TableDescriptor table) {
-      // Publications belong to the database, and their subscribers have not seen these rows.
+      // Publications belong to the database. The caller decides which list the table again.
       TableReplication old = table.properties().replication();
       return table.withProperties(
           table

@@ -8,8 +8,10 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,9 @@ final class JournalReplay implements AutoCloseable {
   private final Runnable tend;
   private final JournalReader reader = new JournalReader();
   private final Set<Long> covered = new HashSet<>();
+
+  /// For each truncated table, whether that came before all its other changes.
+  private final Map<Long, Boolean> truncatedFirst = new HashMap<>();
 
   /// What the current step has gathered.
   private final List<TableShape> truncated = new ArrayList<>();
@@ -42,6 +47,12 @@ final class JournalReplay implements AutoCloseable {
     return covered.contains(tableId);
   }
 
+  /// Whether the recorded changes, applied to an empty table, give the table's rows even without
+  /// the truncations among them.
+  boolean startsEmpty(long tableId, boolean created) {
+    return truncatedFirst.getOrDefault(tableId, created);
+  }
+
   /// Takes the stored parts in the order of their positions.
   void add(Key key, byte[] value) {
     JournalEntry entry = reader.add(value);
@@ -53,6 +64,9 @@ final class JournalReplay implements AutoCloseable {
       step = JournalKeys.step(key);
     }
     long tableId = KeyCodec.tableId(key.bytes());
+    if (entry.kind() == JournalEntry.Kind.TRUNCATE) {
+      truncatedFirst.put(tableId, !covers(tableId));
+    }
     if (entry.kind() != JournalEntry.Kind.RESTORE) {
       covered.add(tableId);
     }

@@ -144,7 +144,7 @@ final class TransactionDecoder implements AutoCloseable {
         .report((old, row) -> addNet(older, old, shape, row));
   }
 
-  /// A partitioned table counts if none of its earlier rows is left.
+  /// A partitioned table counts if its partitions were truncated one by one, or are new.
   private boolean isEmptied(TableShape shape) {
     if (shape.isSentAsAncestor()) {
       return false;
@@ -152,11 +152,15 @@ final class TransactionDecoder implements AutoCloseable {
     boolean any = false;
     for (TableDescriptor leaf : PartitionTree.leaves(after.catalog(), shape.descriptor())) {
       PublishedSchema.Move move = moves.get(leaf.id());
-      if (move == PublishedSchema.Move.TRUNCATED && !journal.covers(leaf.id())) {
-        any = true;
-      } else if (move != PublishedSchema.Move.CREATED) {
+      boolean created = move == PublishedSchema.Move.CREATED;
+      boolean startsEmpty =
+          journal.covers(leaf.id())
+              ? journal.startsEmpty(leaf.id(), created)
+              : created || move == PublishedSchema.Move.TRUNCATED;
+      if (!startsEmpty) {
         return false;
       }
+      any |= !created;
     }
     return any;
   }

@@ -72,7 +72,7 @@ public final class DdlJournal {
     for (TableDescriptor table : tables) {
       for (PublishedTable published : PublishedTable.of(table, catalog)) {
         if (!emptied.contains(published.sentAs().id())) {
-          warn(published, Publication.Action.TRUNCATE, "the truncation");
+          warn(published, Publication.Action.TRUNCATE, "a separate truncation");
         }
       }
     }
@@ -132,7 +132,7 @@ public final class DdlJournal {
           SqlState.WARNING.code(),
           "publication \"%s\" does not send %s of partition \"%s\""
               .formatted(partition.publication().name(), what, partition.table().name()),
-          "Subscribers must make the same change to table \"%s\" themselves."
+          "Table \"%s\" may differ on subscribers until they make the same change."
               .formatted(partition.sentAs().name()));
     }
   }
