@@ -42,6 +42,12 @@ SELECT calls();
 -- section: no call is made for a row that nobody wants
 SELECT k FROM t WHERE nextval('s') > 1 LIMIT 1;
 SELECT calls();
+SELECT k FROM t WHERE k IN (1, 2) AND draw() > 0 AND a > 20;
+SELECT calls();
+SELECT g FROM (VALUES (1), (NULL), (3)) v (g) WHERE g > 2 AND draw() > 0;
+SELECT calls();
+SELECT k, n FROM t LEFT JOIN LATERAL (SELECT nextval('s') AS n FROM t u WHERE u.k < t.k) x ON true LIMIT 3;
+SELECT calls();
 SELECT k FROM t WHERE k IN (1, 2, 3) AND nextval('s') > 0 LIMIT 1;
 SELECT calls();
 CREATE INDEX by_a ON t (a);

@@ -25,6 +25,7 @@ import io.massifdb.execution.operator.aggregate.PartialAggregateOperator;
 import io.massifdb.execution.operator.apply.ApplyOperator;
 import io.massifdb.execution.operator.apply.BatchedReads;
 import io.massifdb.execution.operator.apply.OuterRow;
+import io.massifdb.execution.operator.apply.StreamingApplyOperator;
 import io.massifdb.execution.operator.apply.TrialEnded;
 import io.massifdb.execution.operator.join.LookupJoinOperator;
 import io.massifdb.execution.operator.join.MergeJoinOperator;
@@ -249,6 +250,10 @@ public final class OperatorFactory {
   private Operator apply(Apply plan) {
     Operator left = create(plan.left());
     OuterRow outer = new OuterRow(evaluation, plan.id());
+    if (plan.kind().showsRight() && context.isRowByRow(plan.right())) {
+      return new StreamingApplyOperator(
+          plan, left, nested(context, outer).create(plan.right()), outer);
+    }
     DataAccess data = BatchedReads.over(context);
     OperatorFactory inner = nested(context.withData(data), outer);
     // As it is now: a name means another recursion once its step is made.

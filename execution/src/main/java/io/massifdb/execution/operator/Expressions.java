@@ -3,11 +3,15 @@ package io.massifdb.execution.operator;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.ConditionOrder;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.ExpressionTree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +26,19 @@ public final class Expressions {
     }
   }
 
+  /// Compiles a filter. As in PostgreSQL, a row that a plain comparison drops reaches no volatile
+  /// routine, and the tests of a row end at the first that is false or NULL.
   public static @Nullable CompiledExpression compile(@Nullable Expression expression) {
+    if (expression instanceof Expression.And && ExpressionTree.isVolatile(expression)) {
+      List<Expression> tests = ExpressionTree.conjuncts(expression);
+      return Evaluator.compile(
+          new Expression.And(
+              Each.map(
+                  RoutineFunctions.areCalledBy(expression)
+                      ? ConditionOrder.cheapestFirst(tests)
+                      : tests,
+                  it -> new Expression.BooleanTest(it, true))));
+    }
     return expression == null ? null : Evaluator.compile(expression);
   }
 

@@ -47,6 +47,7 @@ final class ConflictResolver {
   private final ChangedRows changed;
   private final WriteTriggers triggers;
   private final StaleRows stale;
+  private final boolean rowByRow;
 
   /// For the rows at hand, the table row that holds each arbiter key. DO NOTHING reads only the
   /// columns of the index entry.
@@ -62,6 +63,7 @@ final class ConflictResolver {
       WriteTriggers triggers,
       ExecutionContext context) {
     this.triggers = triggers;
+    this.rowByRow = context.isRowByRow(plan);
     this.stale = new StaleRows(plan.table(), context);
     this.references = references;
     this.changed = changed;
@@ -203,7 +205,7 @@ final class ConflictResolver {
     indexValues.ofNew(row);
     writer.insert(row);
     references.written(null, row);
-    triggers.after(Trigger.Event.INSERT, null, row);
+    queueTriggers(Trigger.Event.INSERT, null, row);
     return row;
   }
 
@@ -240,7 +242,7 @@ final class ConflictResolver {
     references.written(present, row);
     changed.add(table, present);
     arbiterKeys(present).forEach(holders::remove);
-    triggers.after(Trigger.Event.UPDATE, present, row);
+    queueTriggers(Trigger.Event.UPDATE, present, row);
     return row;
   }
 
@@ -255,5 +257,14 @@ final class ConflictResolver {
     BatchBuilder one = new BatchBuilder(table.columns().stream().map(TableColumn::type).toList());
     one.appendDatums(row);
     return one.take();
+  }
+
+  private void queueTriggers(
+      Trigger.Event event, @Nullable Object @Nullable [] oldRow, @Nullable Object[] row) {
+    if (rowByRow) {
+      leaving.lock();
+      writer.flush(); // A function in the WHEN of the trigger sees the row.
+    }
+    triggers.after(event, oldRow, row);
   }
 }

@@ -151,6 +151,9 @@ public final class InsertOperator extends WritingOperator {
       writer.insert(inserted);
       references.written(null, inserted);
       changed.add(table, inserted);
+      if (rowByRow) {
+        writer.flush(); // A function in the WHEN of the trigger sees the row.
+      }
       triggers.after(Trigger.Event.INSERT, null, inserted);
     }
     if (checksEachBatch && !triggers.fireBeforeRows()) {

@@ -11,6 +11,7 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PartitionTarget;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -19,11 +20,14 @@ import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.sqlfrontend.bind.CheckKind;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -177,9 +181,11 @@ public final class PartitionedWriteOperator extends WritingOperator {
   private void store(Update update, Batch pairs, boolean tracks) {
     bounds.testChecks(pairs);
     int[] targets = plan.moves() ? router.targets(pairs) : null;
-    BatchBuilder moved =
-        new BatchBuilder(
-            Stream.concat(tableTypes().stream(), update.input().types().stream()).toList());
+    List<SqlType> types =
+        Stream.concat(tableTypes().stream(), update.input().types().stream()).toList();
+    BatchBuilder moved = new BatchBuilder(types);
+    List<Integer> movedFrom = new ArrayList<>();
+    SortedMap<Integer, Batch> results = new TreeMap<>();
     byLeaf(pairs, width, tracks)
         .forEach((leaf, some) -> {
           PartitionTarget target = plan.targets().get(leaf);
@@ -189,15 +195,22 @@ public final class PartitionedWriteOperator extends WritingOperator {
           if (leaving != null) {
             requireMovable(target);
             lockLeaving(target, leaving);
-            append(leaves.run(requireNonNull(target.delete()), leaving), moved);
+            Batch removed = leaves.run(requireNonNull(target.delete()), leaving);
+            append(removed, moved);
+            IntStream.range(0, removed.size()).forEach(i -> movedFrom.add(leaving.row(i)));
           }
           Batch staying = byStaying.get(1);
           if (staying != null) {
-            updated(leaves.run(requireNonNull(target.update()), staying));
+            updated(leaves.run(requireNonNull(target.update()), staying), staying::row, results);
           }
         });
     if (moved.size() > 0) {
-      moveIn(update, moved.take());
+      updated(moveIn(update, moved.take()), movedFrom::get, results);
+    }
+    if (!results.isEmpty()) {
+      BatchBuilder ordered = new BatchBuilder(types);
+      results.values().forEach(it -> append(it, ordered));
+      updated(ordered.take());
     }
   }
 
@@ -236,14 +249,14 @@ public final class PartitionedWriteOperator extends WritingOperator {
     keys.lock();
   }
 
-  private void moveIn(Update update, Batch pairs) {
+  private Batch moveIn(Update update, Batch pairs) {
     Batch inserted = insert(new Batch(pairs.size(), Arrays.copyOf(pairs.columns(), width)));
     ReferenceWatch references =
         new ReferenceWatch(table, List.of(), update.referenced(), List.of(), context);
     if (inserted.size() == 0) {
       // A trigger has skipped the one row, which is gone then.
       references.removed(new RowWrites(pairs).row(0, width, 2 * width), null);
-      return;
+      return inserted;
     }
     Batch result =
         beside(
@@ -254,7 +267,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
     for (int i = 0; i < result.size(); i++) {
       references.removed(rows.row(i, width, 2 * width), rows.row(i, 0, width));
     }
-    updated(result);
+    return result;
   }
 
   /// @param rows with ON CONFLICT each is followed by the one that it replaced
@@ -269,6 +282,20 @@ public final class PartitionedWriteOperator extends WritingOperator {
               replaces ? written.row(i, width, 2 * width) : null,
               written.row(i, 0, width));
         });
+  }
+
+  /// Rows that move are written last, but RETURNING shows them in their turn.
+  ///
+  /// @param places from a row to its place in the input
+  /// @param held gets the rows that must wait for that
+  private void updated(Batch pairs, IntUnaryOperator places, SortedMap<Integer, Batch> held) {
+    if (!plan.moves() || !returnsRows()) {
+      updated(pairs);
+      return;
+    }
+    for (int i = 0; i < pairs.size(); i++) {
+      held.put(places.applyAsInt(i), pairs.part(i, i + 1));
+    }
   }
 
   private void updated(Batch pairs) {

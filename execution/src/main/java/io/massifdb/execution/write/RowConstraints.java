@@ -4,7 +4,6 @@ import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
-import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.Expression;
@@ -102,10 +101,7 @@ public final class RowConstraints {
               new Expressions(query.row()).evaluate(rows, context),
               rows.selection(),
               rows.size()));
-      try (ResultCursor failing =
-          Executor.execute(query.plan(), execution, RowCheck.Query.ROWS, spool)) {
-        return failing.next() != null;
-      }
+      return Executor.findsRow(query.plan(), execution, RowCheck.Query.ROWS, spool);
     }
   }
 

@@ -124,6 +124,10 @@ public final class UpdateOperator extends WritingOperator {
       targets.noteChanged(newRow);
       references.removed(oldRow, newRow);
       references.written(oldRow, newRow);
+      if (rowByRow) {
+        leaving.lock();
+        writer.flush(); // A function in the WHEN of the trigger sees the row.
+      }
       triggers.after(Trigger.Event.UPDATE, oldRow, newRow);
     }
     leaving.lock();

@@ -25,6 +25,8 @@ public final class ConditionOrder {
     return switch (condition) {
       case Expression.Call call when isComparison(call) -> cost(call.arguments());
       case Expression.Call call when isLike(call) -> 2 * cost(call.arguments());
+      case Expression.Column _ -> 1;
+      case Expression.Not not -> cost(not.operand());
       case Expression.In in -> cost(in.children());
       case Expression.IsNull isNull -> cost(isNull.children());
       default -> LAST;
@@ -58,10 +60,17 @@ public final class ConditionOrder {
               case OBJECT -> 3;
               case BYTES -> 4;
             };
-      } else if (!(operand instanceof Expression.Constant)) {
+      } else if (!isGiven(operand)) {
         return LAST;
       }
     }
     return cost;
+  }
+
+  private static boolean isGiven(Expression operand) {
+    return operand instanceof Expression.Constant
+        || operand instanceof Expression.Parameter
+        || (operand instanceof Expression.Cast cast
+            && cast.operand() instanceof Expression.Parameter);
   }
 }
