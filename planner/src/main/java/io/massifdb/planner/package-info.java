@@ -33,7 +33,8 @@
 /// is predicate pushdown and column pruning, and folds constants with the executor's own kernels.
 /// It asks `join` for the order and algorithm of joins and `access` for the index of each read;
 /// both estimate physical plans with `cost`. `dml` adds the writes, and `distribute` moves work to
-/// the nodes of the ranges.
+/// the nodes of the ranges. `effects` finds the nodes of the finished plan that must work row by
+/// row.
 ///
 /// ## What every rewrite must keep
 ///
