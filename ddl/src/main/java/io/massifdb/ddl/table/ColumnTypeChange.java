@@ -280,6 +280,11 @@ final class ColumnTypeChange {
         change = change.with(ConstraintChanges.violations(table, check));
       }
     }
+    for (IndexDescriptor index : table.indexes()) {
+      if (index.isDeferrableKey() && !index.excludes() && index.columnIds().contains(columnId)) {
+        change = change.with(ConstraintChanges.duplicates(table, index, change.catalog()));
+      }
+    }
     return change.then(ForeignKeyDefinition.checkedAnew(change.catalog(), table, columnId));
   }
 

@@ -5,6 +5,7 @@ import static io.massifdb.ddl.table.TableAlterations.column;
 import static io.massifdb.ddl.table.TableAlterations.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -174,23 +175,28 @@ final class ConstraintChanges {
             .withNullsNotDistinct(definition.nullsNotDistinct())
             .withTiming(definition.timing());
     SchemaChange added = IndexDefinition.add(context, table, index);
-    return index.isDeferrableKey() ? added.with(duplicates(table, index, context)) : added;
+    return index.isDeferrableKey()
+        ? added.with(duplicates(table, index, context.catalog()))
+        : added;
   }
 
   /** The index of a deferrable key does not find them while it is built. */
-  private static SchemaChange.NewCheck duplicates(
-      TableDescriptor table, IndexDescriptor index, DdlContext context) {
+  static SchemaChange.NewCheck duplicates(
+      TableDescriptor table, IndexDescriptor index, CatalogSnapshot catalog) {
     List<String> columns =
         index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
     String counted =
         index.nullsNotDistinct()
             ? "true"
-            : String.join(" IS NOT NULL AND ", columns) + " IS NOT NULL";
+            : "pg_catalog.num_nulls("
+                + String.join(", ", columns)
+                + ")"
+                + KeyComparison.EQUALS
+                + "0";
     return new SchemaChange.NewCheck(
         table.id(),
         "EXISTS (SELECT FROM %s WHERE %s GROUP BY %s HAVING count(*) > 1)"
-            .formatted(
-                Names.qualified(table, context.catalog()), counted, String.join(", ", columns)),
+            .formatted(Names.qualified(table, catalog), counted, String.join(", ", columns)),
         new SqlException(
             SqlState.UNIQUE_VIOLATION, "could not create unique index \"" + index.name() + "\""));
   }
@@ -237,7 +243,7 @@ final class ConstraintChanges {
               .withState(SchemaState.DELETE_ONLY);
       return checks
           .then(IndexDefinition.add(context, result.withoutIndex(index.id()), rebuilt))
-          .with(duplicates(table, rebuilt, context));
+          .with(duplicates(table, rebuilt, context.catalog()));
     }
     return checks.then(store(result.withIndex(changed), context));
   }

@@ -7,6 +7,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -52,8 +53,8 @@ public final class ExpressionColumns {
     return new Added(with(table, column.withDefault(stored)), column.withDefault(stored), !virtual);
   }
 
-  private static boolean mayBeVirtual(DdlContext unused) {
-    return false;
+  private static boolean mayBeVirtual(DdlContext context) {
+    return context.values().isActive(FormatFeature.COMPUTED_INDEX_KEYS);
   }
 
   private static ColumnDescriptor next(TableDescriptor table, SqlType type, boolean virtual) {

@@ -3,6 +3,7 @@ package io.massifdb.ddl.table;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -188,7 +189,9 @@ final class ForeignKeyDefinition {
   }
 
   private static boolean comparable(SqlType child, SqlType parent) {
-    return FunctionLibrary.resolve("=", List.of(parent, child)) != null;
+    return FunctionLibrary.resolve(
+            "=", List.of(parent.withCollation(null), child.withCollation(null)))
+        != null;
   }
 
   private String name(List<ColumnDescriptor> columns) {
@@ -278,24 +281,7 @@ final class ForeignKeyDefinition {
   /** The check of all rows that are there. */
   static SchemaChange checked(CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
-    String schema = catalog.schema(parent.schemaId()).orElseThrow().name();
-    List<String> given = new ArrayList<>();
-    List<String> equal = new ArrayList<>();
-    for (int i = 0; i < key.columnIds().size(); i++) {
-      String child = SchemaChange.ROW + "." + quoted(table, key.columnIds().get(i));
-      given.add(child + " IS NOT NULL");
-      equal.add(
-          "parent_row."
-              + quoted(parent, key.referencedColumnIds().get(i))
-              + " OPERATOR(pg_catalog.=) "
-              + child);
-    }
-    String absent =
-        "NOT EXISTS (SELECT 1 FROM %s.%s AS parent_row WHERE %s)"
-            .formatted(
-                Names.quoted(schema), Names.quoted(parent.name()), String.join(" AND ", equal));
-    String violated =
-        "(" + String.join(key.matchFull() ? " OR " : " AND ", given) + ") AND " + absent;
+    String violated = KeyComparison.violation(key, table, SchemaChange.ROW, catalog);
     return SchemaChange.of(catalog)
         .with(
             new SchemaChange.NewCheck(

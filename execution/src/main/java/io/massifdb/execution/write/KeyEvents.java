@@ -20,6 +20,8 @@ public final class KeyEvents implements AutoCloseable {
   public enum Kind {
     /// A referencing row got it, and the referenced table lacked it then.
     MISSING,
+    /// A referencing row got it with some NULLs, which MATCH FULL forbids in the end.
+    PARTLY_NULL,
     /// A referencing row got it from one part of a statement, and a later part may remove it.
     WRITTEN,
     /// A row got it as the value of a deferrable unique key, and another row may have it too.

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -74,9 +75,8 @@ final class ReferenceWatch {
   /// `before` is null for an inserted row.
   void written(@Nullable Object @Nullable [] before, @Nullable Object[] after) {
     for (WriteDuties.DeferrableKey key : keys) {
-      if ((key.nullsConflict()
-              || key.columns().stream().allMatch(ordinal -> after[ordinal] != null))
-          && (before == null || !same(key.columns(), before, after))) {
+      if (key.covers(after)
+          && (before == null || !key.covers(before) || !same(key.columns(), before, after))) {
         note(key.oid(), Kind.CLAIMED, key.columns(), after);
       }
     }
@@ -166,10 +166,14 @@ final class ReferenceWatch {
     for (int i = 0; check.matchFull() && i < rows.size(); i++) {
       int nulls = nulls(check, rows, i);
       if (nulls > 0 && nulls < check.columns().size() && !unchanged.test(i)) {
-        throw mixed(check);
+        if (!isCheckedLater(check)) {
+          throw mixed(check);
+        }
+        note(check.keyOid(), Kind.PARTLY_NULL, check.columns(), new RowWrites(rows).row(i));
       }
     }
-    Map<Key, Integer> wanted = parents(check, rows, unchanged, context.evaluation());
+    Map<Key, Integer> wanted =
+        parents(check, rows, unchanged, context.evaluation(), row -> missing(check, rows, row));
     if (!wanted.isEmpty()) {
       List<Integer> firstRows = List.copyOf(wanted.values());
       context
@@ -182,6 +186,16 @@ final class ReferenceWatch {
   /// The keys that the rows refer to, in order, each with the first such row.
   static Map<Key, Integer> parents(
       ReferenceCheck check, Batch rows, IntPredicate unchanged, EvaluationContext evaluation) {
+    return parents(check, rows, unchanged, evaluation, _ -> {});
+  }
+
+  /// @param hopeless gets the rows whose reference equals no value of the referenced type
+  private static Map<Key, Integer> parents(
+      ReferenceCheck check,
+      Batch rows,
+      IntPredicate unchanged,
+      EvaluationContext evaluation,
+      IntConsumer hopeless) {
     Vector[] values = new Expressions(check.values()).evaluate(rows, evaluation);
     Map<Key, Integer> wanted = new TreeMap<>();
     for (int i = 0; i < rows.size(); i++) {
@@ -190,7 +204,11 @@ final class ReferenceWatch {
         for (Vector value : values) {
           key.add(value.get(rows.row(i)));
         }
-        wanted.putIfAbsent(check.keyOf(key), i);
+        if (key.contains(null)) {
+          hopeless.accept(i);
+        } else {
+          wanted.putIfAbsent(check.keyOf(key), i);
+        }
       }
     }
     return wanted;
@@ -204,8 +222,12 @@ final class ReferenceWatch {
     return nulls;
   }
 
+  private boolean isCheckedLater(ReferenceCheck check) {
+    return check.deferrable() || context.references().checksAtEnd(check.parent().tableId());
+  }
+
   private void missing(ReferenceCheck check, Batch rows, int row) {
-    if (check.deferrable() || context.references().checksAtEnd(check.parent().tableId())) {
+    if (isCheckedLater(check)) {
       note(check.keyOid(), Kind.MISSING, check.columns(), new RowWrites(rows).row(row));
       return;
     }

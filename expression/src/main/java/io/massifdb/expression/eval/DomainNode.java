@@ -6,6 +6,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -13,14 +14,19 @@ import java.util.Objects;
 public final class DomainNode extends CompiledExpression {
   private final CompiledExpression operand;
   private final DomainType domain;
+
+  /// In the order of their names, in which PostgreSQL tests them.
+  private final List<DomainType.Check> checks;
+
   private final List<CompiledExpression> conditions;
 
   public DomainNode(CompiledExpression operand, SqlType target) {
     super(target);
     this.operand = operand;
     this.domain = Objects.requireNonNull(target.domain());
-    this.conditions =
-        domain.checks().stream().map(check -> Evaluator.compile(check.condition())).toList();
+    this.checks =
+        domain.checks().stream().sorted(Comparator.comparing(DomainType.Check::name)).toList();
+    this.conditions = checks.stream().map(check -> Evaluator.compile(check.condition())).toList();
   }
 
   @Override
@@ -36,7 +42,7 @@ public final class DomainNode extends CompiledExpression {
     Batch batch =
         new Batch(rows.batch().rowCount(), new Vector[] {values}, rows.selection(), rows.count());
     for (int i = 0; i < conditions.size(); i++) {
-      check(conditions.get(i).evaluate(batch, context), rows, domain.checks().get(i));
+      check(conditions.get(i).evaluate(batch, context), rows, checks.get(i));
     }
     return values;
   }

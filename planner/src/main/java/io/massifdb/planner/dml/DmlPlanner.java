@@ -79,11 +79,7 @@ public final class DmlPlanner {
         table,
         row,
         checks(statement.table(), table, statement.newRow()),
-        generated(
-            statement.table(),
-            table,
-            statement.newRow(),
-            update == null ? null : changed(statement.table(), update.assignedColumnIds())),
+        generated(statement.table(), table, statement.newRow(), null),
         References.checks(statement.table(), table, queries, null),
         updates(statement.onConflict())
             ? References.referenced(statement.table(), table, queries.catalog(), null)

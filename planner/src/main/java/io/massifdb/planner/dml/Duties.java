@@ -50,6 +50,7 @@ final class Duties {
             new DeferrableKey(
                 index.oid(),
                 index.columnIds().stream().map(layout::ordinal).toList(),
+                layout.index(index.id()).condition(),
                 index.nullsNotDistinct()));
       }
     }

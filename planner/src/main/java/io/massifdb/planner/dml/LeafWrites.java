@@ -163,7 +163,7 @@ final class LeafWrites {
         layout,
         fromParent,
         checks,
-        plans.generated(table, layout, newRow, DmlPlanner.changed(table, assigned)),
+        plans.generated(table, layout, newRow, null),
         References.checks(table, layout, queries, null),
         updates ? References.referenced(table, layout, queries.catalog(), null) : List.of(),
         conflict == null ? null : conflict(conflict),

@@ -1,6 +1,7 @@
 package io.massifdb.planner.dml;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -10,10 +11,13 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
+import io.massifdb.planner.translate.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,9 +82,31 @@ final class References {
         });
   }
 
+  /// The key that a reference means; NULL if no value of the referenced type equals it.
   private static Expression converted(int ordinal, SqlType from, SqlType to) {
     Column column = new Column(ordinal, from);
-    return from.sameKind(to) ? column : new Cast(column, to.withoutModifiers(), false);
+    if (from.sameKind(to)) {
+      return column;
+    }
+    Expression key = new Cast(column, to.withoutModifiers(), false);
+    if (new KeyComparison(from, to).convertsChild() || Casts.isImplicit(from, to)) {
+      return key;
+    }
+    if (!to.kind().isInteger() || !from.kind().isInteger()) {
+      return when(Calls.call("=", key, column), key);
+    }
+    long max = to.kind() == TypeKind.INT2 ? Short.MAX_VALUE : Integer.MAX_VALUE;
+    return when(
+        new Expression.And(
+            List.of(
+                Calls.call(">=", column, new Expression.Constant(-max - 1, SqlType.INT8)),
+                Calls.call("<=", column, new Expression.Constant(max, SqlType.INT8)))),
+        key);
+  }
+
+  private static Expression when(Expression condition, Expression value) {
+    return new Expression.CaseWhen(
+        List.of(new Expression.When(condition, value)), null, value.type());
   }
 
   /// The unique index that a foreign key refers to.

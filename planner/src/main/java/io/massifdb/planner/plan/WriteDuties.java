@@ -32,7 +32,15 @@ public record WriteDuties(
 
   /// @param oid of the key's index
   /// @param columns ordinals in the table row
-  public record DeferrableKey(long oid, List<Integer> columns, boolean nullsConflict) {}
+  /// @param condition the ordinal of its predicate; -1 for none
+  public record DeferrableKey(
+      long oid, List<Integer> columns, int condition, boolean nullsConflict) {
+    /// Whether the table row can conflict with another.
+    public boolean covers(@Nullable Object[] row) {
+      return (condition < 0 || Boolean.TRUE.equals(row[condition]))
+          && (nullsConflict || Each.all(columns, ordinal -> row[ordinal] != null));
+    }
+  }
 
   /// Only then may a statement take one of the short ways around the operators.
   public boolean isEmpty() {

@@ -110,6 +110,34 @@ class CheckTableTest {
   }
 
   @Test
+  void findsOrphansOverlapsAndDuplicatesOfDeferrableKeys() throws SQLException {
+    run(
+        sql,
+        "CREATE TABLE kp (code char(3) PRIMARY KEY, n int UNIQUE)",
+        "CREATE TABLE kc (id int PRIMARY KEY, code text CONSTRAINT by_code REFERENCES kp, n float8"
+            + " CONSTRAINT by_n REFERENCES kp (n))",
+        "INSERT INTO kp VALUES ('a', 1)",
+        "INSERT INTO kc VALUES (1, 'a ', 1)",
+        "CREATE TABLE kd (id int PRIMARY KEY, u int CONSTRAINT once UNIQUE INITIALLY DEFERRED, live"
+            + " bool, CONSTRAINT apart EXCLUDE USING gist (int4range(id, id + 2) WITH &&) WHERE"
+            + " (live) INITIALLY DEFERRED)");
+    plant("kc", "kc_pkey", 2, "b ", 1.25);
+    run(
+        sql,
+        "BEGIN",
+        "INSERT INTO kd VALUES (1, 7, false), (2, NULL, true), (3, NULL, true), (9, 7, true)");
+    assertThat(problems("kc, kd"))
+        .containsExactlyInAnyOrder(
+            "foreign_key_violation|by_code|(id)=(2)",
+            "foreign_key_violation|by_n|(id)=(2)",
+            "duplicate_key|once|(id)=(1)",
+            "duplicate_key|once|(id)=(9)",
+            "exclusion_violation|apart|(id)=(2)",
+            "exclusion_violation|apart|(id)=(3)");
+    run(sql, "ROLLBACK");
+  }
+
+  @Test
   void reindexComputesExpressionsAgain() throws SQLException {
     run(
         sql,
@@ -119,7 +147,8 @@ class CheckTableTest {
     assertThat(problems("x")).isEmpty();
     plant("x", "x_pkey", 3, "B", "stale", true);
     plant("x", "x_lower", 3, "B", "stale", true);
-    assertThat(problems("x")).containsExactly("wrong_entry|x_lower|(id)=(3)");
+    assertThat(problems("x"))
+        .containsExactly("missing_entry|x_lower|(id)=(3)", "ghost_entry|x_lower|(id)=(3)");
     run(sql, "REINDEX INDEX x_lower");
     assertThat(problems("x")).isEmpty();
     assertThat(rows(sql, "SELECT id FROM x WHERE lower(s) = 'b' AND id > 1")).containsExactly("3");

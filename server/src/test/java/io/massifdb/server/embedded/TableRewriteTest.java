@@ -73,7 +73,7 @@ class TableRewriteTest {
           "ALTER TABLE %s ADD CHECK (id > 5) NOT VALID, ADD k int DEFAULT 7".formatted(t));
       int before = primaryIndex(c, t);
       run(c, "CREATE INDEX %s_e ON %1$s ((n + 1)) WHERE id %% 2 = 0".formatted(t));
-      assertThat(primaryIndex(c, t) != before).isEqualTo(count == LARGE);
+      assertThat(primaryIndex(c, t)).isEqualTo(before);
       run(
           c,
           """
@@ -82,6 +82,8 @@ class TableRewriteTest {
             ADD g bigint GENERATED ALWAYS AS (n * 2) STORED, ADD one int NOT NULL DEFAULT 1
           """
               .formatted(t));
+      assertThat(primaryIndex(c, t) != before).isEqualTo(count == LARGE);
+      assertThat(rows(c, "CHECK TABLE " + t)).isEmpty();
       assertCount(other, t + " WHERE n = id * 4 AND g = id * 8 AND k IS NULL AND one = 1", count);
       assertThat(rows(other, "SELECT count(DISTINCT s), max(i), count(DISTINCT r) > 9 FROM " + t))
           .containsExactly(count + "|" + count + "|t");

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -16,9 +17,9 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.check.Problem;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.check.RowText;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -27,8 +28,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the rows of a table that violate NOT NULL, CHECK, the bounds of a partition or a foreign
- * key, or that hold an outdated value of an index expression. Each constraint is one query.
+ * Finds the rows of a table that violate NOT NULL, CHECK, the bounds of a partition, a deferrable
+ * or a foreign key, or that hold an outdated value of an index expression. Each constraint is one
+ * query.
  */
 public final class ConstraintCheck {
   private final TableDescriptor table;
@@ -105,7 +107,16 @@ public final class ConstraintCheck {
     }
     for (ForeignKey key : foreignKeys) {
       if (key.validated()) {
-        find(Kind.FOREIGN_KEY_VIOLATION, key.name(), lacksParent(key), key.columnIds());
+        find(
+            Kind.FOREIGN_KEY_VIOLATION,
+            key.name(),
+            KeyComparison.violation(key, table, SchemaChange.ROW, catalog),
+            key.columnIds());
+      }
+    }
+    for (IndexDescriptor index : table.publicIndexes()) {
+      if (index.isDeferrableKey() && !index.excludes()) {
+        findDuplicates(index);
       }
     }
   }
@@ -118,7 +129,7 @@ public final class ConstraintCheck {
         String included = Objects.requireNonNullElse(index.predicateSql(), "true");
         String condition =
             index.conditionColumnId() == column.id()
-                ? "(%s IS TRUE) <> ((%s) IS TRUE)".formatted(stored, included)
+                ? "(%s IS TRUE) OPERATOR(pg_catalog.<>) ((%s) IS TRUE)".formatted(stored, included)
                 : "CASE WHEN (%s) THEN %s IS DISTINCT FROM (%s) END"
                     .formatted(included, stored, column.defaultSql());
         find(Kind.WRONG_ENTRY, index.name(), condition, List.of(column.id()));
@@ -126,30 +137,31 @@ public final class ConstraintCheck {
     }
   }
 
-  private String lacksParent(ForeignKey key) {
-    TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
-    List<String> given = new ArrayList<>();
-    List<String> equal = new ArrayList<>();
-    for (int i = 0; i < key.columnIds().size(); i++) {
-      String child = SchemaChange.ROW + "." + name(table, key.columnIds().get(i));
-      given.add(child + " IS NOT NULL");
-      equal.add("parent_row." + name(parent, key.referencedColumnIds().get(i)) + " = " + child);
+  /** The index of a deferrable key admits duplicates, so the check of its entries finds none. */
+  private void findDuplicates(IndexDescriptor index) {
+    String key = String.join(", ", Each.map(index.columnIds(), id -> name(table, id)));
+    String counted =
+        "(SELECT *, pg_catalog.count(*) OVER (PARTITION BY %s) AS \"?holders?\" FROM %s)"
+            .formatted(key, Names.qualified(table, catalog));
+    String condition = "\"?holders?\" OPERATOR(pg_catalog.>) 1";
+    if (!index.nullsNotDistinct()) {
+      condition += " AND pg_catalog.num_nulls(" + key + ")" + KeyComparison.EQUALS + "0";
     }
-    return "(%s) AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
-        .formatted(
-            String.join(key.matchFull() ? " OR " : " AND ", given),
-            Names.qualified(parent, catalog),
-            String.join(" AND ", equal));
+    find(Kind.DUPLICATE_KEY, index.name(), counted, condition, index.columnIds());
   }
 
   private void find(Kind kind, String object, String condition, List<Integer> shown) {
+    find(kind, object, Names.qualified(table, catalog), condition, shown);
+  }
+
+  private void find(Kind kind, String object, String rows, String condition, List<Integer> shown) {
     List<Integer> ids =
         Stream.concat(table.primary().columnIds().stream(), shown.stream()).distinct().toList();
     String sql =
         "SELECT %s FROM %s AS %s WHERE %s"
             .formatted(
                 ids.stream().map(id -> name(table, id)).collect(Collectors.joining(", ")),
-                Names.qualified(table, catalog),
+                rows,
                 SchemaChange.ROW,
                 condition);
     List<Integer> ordinals = shown.stream().map(table::ordinal).toList();

@@ -10,6 +10,7 @@ import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.execution.write.Exclusion;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.execution.write.RowWrites;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.sqlengine.authorization.RunAs;
@@ -17,6 +18,8 @@ import io.massifdb.sqlengine.execution.InternalExecutor;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,14 +46,23 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
       return;
     }
     TableDescriptor table = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
+    if (!KeyMatch.fits(keys, table, index.columnIds())) {
+      return;
+    }
     if (index.excludes()) {
-      checkExclusion(keys, table, index);
+      statements.run(
+          RunAs.forKeyOf(table), evaluation -> checkExclusion(keys, table, index, evaluation));
       return;
     }
     lock(keys, layout(table).index(index.id()));
     List<String> columns =
         index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
-    KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
+    KeyMatch match =
+        KeyMatch.ofOldKeys(
+            keys,
+            IntStream.range(0, columns.size())
+                .mapToObj(i -> new KeyMatch.Part(columns.get(i), i, UnaryOperator.identity()))
+                .toList());
     List<String> own = columns.stream().map(column -> "child_row." + column).toList();
     String query =
         "SELECT %1$s FROM %2$s AS child_row"
@@ -90,11 +102,12 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     return TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
   }
 
-  private void checkExclusion(KeyEvents keys, TableDescriptor table, IndexDescriptor index) {
-    TableLayout layout = layout(table);
+  private void checkExclusion(
+      KeyEvents keys, TableDescriptor table, IndexDescriptor index, EvaluationContext evaluation) {
+    TableLayout layout =
+        table.expressionsOf(index).isEmpty() ? layout(table) : statements.indexedLayout(table);
     Exclusion exclusion =
-        new Exclusion(
-            layout, layout.index(index.id()), statements.guardedData(), statements.evaluation());
+        new Exclusion(layout, layout.index(index.id()), statements.guardedData(), evaluation);
     keys.spooled()
         .forEach(batch -> {
           RowWrites rows = new RowWrites(batch);

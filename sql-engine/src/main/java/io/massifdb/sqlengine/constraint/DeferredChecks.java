@@ -1,14 +1,21 @@
 package io.massifdb.sqlengine.constraint;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SearchOrder;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +31,13 @@ import java.util.function.LongPredicate;
 public final class DeferredChecks {
   private final InternalExecutor statements;
   private final SessionTransaction transaction;
-  private final long databaseId;
+  private final SessionContext session;
 
   public DeferredChecks(
-      InternalExecutor statements, SessionTransaction transaction, long databaseId) {
+      InternalExecutor statements, SessionTransaction transaction, SessionContext session) {
     this.statements = statements;
     this.transaction = transaction;
-    this.databaseId = databaseId;
+    this.session = session;
   }
 
   /** Checks all that the transaction has put off. */
@@ -65,7 +72,7 @@ public final class DeferredChecks {
   }
 
   /** SET CONSTRAINTS; no names mean all. */
-  public void set(List<String> names, boolean toDeferred) {
+  public void set(List<List<String>> names, boolean toDeferred) {
     DeferredReferences deferred = transaction.deferredReferences();
     if (names.isEmpty()) {
       deferred.setAll(toDeferred);
@@ -91,30 +98,59 @@ public final class DeferredChecks {
     }
   }
 
-  /** The oids of all constraints of the name: different tables may have one each. */
-  private Set<Long> constraints(String name, boolean toDeferred) {
+  /** A row trigger of a partitioned table fires as its clones. */
+  private void addWithClones(
+      TableDescriptor table, String trigger, Map<Long, ForeignKey.Timing> found) {
+    for (TableDescriptor each : PartitionTree.subtree(transaction.catalog(), table)) {
+      each.triggers().named(trigger).ifPresent(it -> found.put(it.oid(), it.timing()));
+    }
+  }
+
+  private void addNamed(TableDescriptor table, String name, Map<Long, ForeignKey.Timing> found) {
+    if (Each.any(table.checks(), it -> it.name().equals(name))) {
+      found.put(0L, ForeignKey.Timing.NOT_DEFERRABLE);
+    }
+    PartitionTree.foreignKeys(transaction.catalog(), table).stream()
+        .filter(it -> it.name().equals(name))
+        .forEach(it -> found.put(it.oid(), it.timing()));
+    table
+        .index(name)
+        .filter(IndexDescriptor::constraint)
+        .ifPresent(it -> addWithParts(table, it, found));
+    if (table.triggers().named(name).filter(it -> it.constraint() != null).isPresent()) {
+      addWithClones(table, name, found);
+    }
+  }
+
+  /**
+   * The oids of the constraints of the name in the first schema that has any: each of its tables
+   * may have one.
+   */
+  private Set<Long> constraints(List<String> parts, boolean toDeferred) {
+    CatalogSnapshot catalog = transaction.catalog();
+    SearchOrder order = session.searchPath().order();
+    order.requireUsage(parts, session.user().rights());
+    String name = parts.getLast();
     Map<Long, ForeignKey.Timing> found = new TreeMap<>();
-    for (TableDescriptor table : transaction.catalog().tables(databaseId)) {
-      if (table.hasConstraint(name)) {
-        table.checks().stream()
-            .filter(it -> it.name().equals(name))
-            .forEach(_ -> found.put(0L, ForeignKey.Timing.NOT_DEFERRABLE));
-        table.foreignKeys().stream()
-            .filter(it -> it.name().equals(name))
-            .forEach(it -> found.put(it.oid(), it.timing()));
-        table.index(name).ifPresent(it -> addWithParts(table, it, found));
+    for (String schemaName : order.schemas(parts)) {
+      SchemaDescriptor schema = catalog.schema(session.databaseId(), schemaName).orElse(null);
+      if (schema == null && parts.size() > 1 && !SystemSchemas.isSystem(schemaName)) {
+        throw new SqlException(
+            SqlState.INVALID_SCHEMA_NAME, "schema \"" + schemaName + "\" does not exist");
       }
-      table
-          .triggers()
-          .named(name)
-          .filter(it -> it.constraint() != null)
-          .ifPresent(it -> found.put(it.oid(), it.timing()));
+      if (schema != null && found.isEmpty()) {
+        for (Relation relation : catalog.relationsIn(schema.id())) {
+          if (relation instanceof TableDescriptor table) {
+            addNamed(table, name, found);
+          }
+        }
+      }
     }
     if (found.isEmpty()) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
     }
-    if (toDeferred && found.values().stream().noneMatch(ForeignKey.Timing::isDeferrable)) {
+    if (toDeferred && !found.values().stream().allMatch(ForeignKey.Timing::isDeferrable)) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not deferrable");
     }

@@ -1,11 +1,15 @@
 package io.massifdb.sqlengine.constraint;
 
+import io.massifdb.catalog.KeyComparison;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +20,22 @@ import org.jspecify.annotations.Nullable;
  * number and reads a table without an index once.
  */
 public final class KeyMatch {
-  /// The statements run as a table's owner, so the caller's search path must not choose the
-  /// operator.
-  static final String EQUALS = " OPERATOR(pg_catalog.=) ";
+  /**
+   * A column of {@code child_row} that must equal a value of the events.
+   *
+   * @param column quoted
+   * @param place of the value in an event
+   * @param operand gives the SQL for either side as it is compared
+   */
+  record Part(String column, int place, UnaryOperator<String> operand) {
+    String own() {
+      return operand.apply("child_row." + column);
+    }
+
+    String equalTo(String value) {
+      return own() + KeyComparison.EQUALS + operand.apply(value);
+    }
+  }
 
   private final KeyEvents keys;
   private final List<@Nullable SqlType> parameterTypes = new ArrayList<>();
@@ -30,12 +47,12 @@ public final class KeyMatch {
     this.keys = keys;
   }
 
-  /** Matches each row at most once. {@code columns} are those of the foreign key, quoted. */
-  static KeyMatch ofOldKeys(KeyEvents keys, List<String> columns) {
+  /** Matches each row at most once. */
+  static KeyMatch ofOldKeys(KeyEvents keys, List<Part> columns) {
     KeyMatch match = new KeyMatch(keys);
     List<@Nullable Object[]> few = keys.few();
     if (few == null) {
-      String old = String.join(", ", names(columns.size()));
+      String old = String.join(", ", Each.map(columns, it -> "key" + it.place()));
       match.join("(SELECT DISTINCT " + old + " FROM " + storedName() + ") AS changed", columns);
     } else {
       match.list(few, columns);
@@ -44,11 +61,21 @@ public final class KeyMatch {
   }
 
   /** Also gives the statement the values of each event, as {@link #column}. */
-  static KeyMatch joining(KeyEvents keys, List<String> columns) {
+  static KeyMatch joining(KeyEvents keys, List<Part> columns) {
     KeyMatch match = new KeyMatch(keys);
     List<@Nullable Object[]> few = keys.few();
     match.join(few == null ? storedName() + " AS changed" : match.values(few), columns);
     return match;
+  }
+
+  /**
+   * Whether the columns still have the types of the events. If not, ALTER COLUMN TYPE has rewritten
+   * and validated the rows since.
+   */
+  static boolean fits(KeyEvents keys, TableDescriptor table, List<Integer> columnIds) {
+    return IntStream.range(0, columnIds.size())
+        .allMatch(i ->
+            KeyComparison.areAlike(keys.types().get(i), table.column(columnIds.get(i)).type()));
   }
 
   static String column(int index) {
@@ -63,11 +90,11 @@ public final class KeyMatch {
     return Names.quoted(StoredRows.SCHEMA) + ".changed_keys";
   }
 
-  private void join(String rows, List<String> columns) {
+  private void join(String rows, List<Part> columns) {
     source = rows;
     condition =
-        IntStream.range(0, columns.size())
-            .mapToObj(i -> "child_row." + columns.get(i) + EQUALS + column(i))
+        columns.stream()
+            .map(it -> it.equalTo(column(it.place())))
             .collect(Collectors.joining(" AND "));
   }
 
@@ -84,7 +111,7 @@ public final class KeyMatch {
         .formatted(String.join(", ", texts), String.join(", ", names(keys.types().size())));
   }
 
-  private void list(List<@Nullable Object[]> rows, List<String> columns) {
+  private void list(List<@Nullable Object[]> rows, List<Part> columns) {
     boolean single = columns.size() == 1;
     List<String> all = new ArrayList<>();
     // Filled up to a power of two, so that few texts are planned.
@@ -92,14 +119,15 @@ public final class KeyMatch {
     for (int at = 0; at < count; at++) {
       @Nullable Object[] row = rows.get(Math.min(at, rows.size() - 1));
       List<String> parts = new ArrayList<>();
-      for (int i = 0; i < columns.size(); i++) {
-        parts.add((single ? "" : "child_row." + columns.get(i) + EQUALS) + parameter(row, i));
+      for (Part part : columns) {
+        String value = parameter(row, part.place());
+        parts.add(single ? part.operand().apply(value) : part.equalTo(value));
       }
       all.add(single ? parts.getFirst() : "(" + String.join(" AND ", parts) + ")");
     }
     condition =
         single
-            ? "child_row." + columns.getFirst() + " IN (" + String.join(", ", all) + ")"
+            ? columns.getFirst().own() + " IN (" + String.join(", ", all) + ")"
             : String.join(" OR ", all);
   }
 

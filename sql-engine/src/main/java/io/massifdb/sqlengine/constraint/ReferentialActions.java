@@ -1,6 +1,8 @@
 package io.massifdb.sqlengine.constraint;
 
+import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -12,6 +14,7 @@ import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -62,10 +65,6 @@ public final class ReferentialActions {
     List<String> childColumns() {
       return quoted(child, key.columnIds());
     }
-
-    List<String> parentColumns() {
-      return quoted(parent, key.referencedColumnIds());
-    }
   }
 
   private static List<String> quoted(TableDescriptor table, List<Integer> columnIds) {
@@ -114,7 +113,7 @@ public final class ReferentialActions {
     }
     ForeignKey.Action action =
         switch (keys.kind()) {
-          case MISSING, WRITTEN, CLAIMED -> ForeignKey.Action.NO_ACTION;
+          case MISSING, PARTLY_NULL, WRITTEN, CLAIMED -> ForeignKey.Action.NO_ACTION;
           case DELETED -> reference.key().onDelete();
           case UPDATED -> reference.key().onUpdate();
         };
@@ -151,7 +150,7 @@ public final class ReferentialActions {
   private void cascade(Reference reference, KeyEvents keys) {
     List<String> columns = reference.childColumns();
     if (keys.kind() == KeyEvents.Kind.DELETED) {
-      KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
+      KeyMatch match = KeyMatch.ofOldKeys(keys, parts(reference));
       change(
           reference,
           "DELETE FROM " + child(reference) + " AS child_row" + match.clauses(" USING "),
@@ -163,7 +162,7 @@ public final class ReferentialActions {
     for (int i = 0; i < columns.size(); i++) {
       set.add(columns.get(i) + " = " + KeyMatch.column(columns.size() + i));
     }
-    update(reference, set, KeyMatch.joining(keys, columns));
+    update(reference, set, KeyMatch.joining(keys, parts(reference)));
   }
 
   private void assign(Reference reference, String value, KeyEvents keys) {
@@ -173,7 +172,7 @@ public final class ReferentialActions {
     update(
         reference,
         columns.stream().map(column -> column + " = " + value).toList(),
-        KeyMatch.ofOldKeys(keys, reference.childColumns()));
+        KeyMatch.ofOldKeys(keys, parts(reference)));
   }
 
   private void update(Reference reference, List<String> set, KeyMatch match) {
@@ -218,15 +217,57 @@ public final class ReferentialActions {
       return;
     }
     Reference reference = find(keys.keyOid());
-    if (reference == null) {
+    if (reference == null || isRetyped(reference, keys)) {
       return;
     }
-    if (keys.kind() == KeyEvents.Kind.MISSING) {
+    if (keys.kind() == KeyEvents.Kind.PARTLY_NULL) {
+      requireNotPartlyNull(reference, keys);
+    } else if (keys.kind() == KeyEvents.Kind.MISSING) {
       requirePresent(reference, keys);
     } else if (referenced(reference, keys, false) != null) {
       List<Object> key = referenced(reference, keys, true);
       if (key != null) {
         throw stillReferenced(reference, key);
+      }
+    }
+  }
+
+  private static boolean isRetyped(Reference reference, KeyEvents keys) {
+    return keys.kind().removes()
+        ? !KeyMatch.fits(keys, reference.parent(), reference.key().referencedColumnIds())
+        : !KeyMatch.fits(keys, reference.child(), reference.key().columnIds());
+  }
+
+  private List<KeyMatch.Part> parts(Reference reference) {
+    CatalogExtensions extensions =
+        new CatalogExtensions(transaction.catalog(), reference.child().databaseId());
+    List<String> columns = reference.childColumns();
+    List<KeyMatch.Part> parts = new ArrayList<>();
+    for (KeyComparison each :
+        KeyComparison.of(reference.key(), reference.child(), reference.parent())) {
+      parts.add(
+          new KeyMatch.Part(
+              columns.get(parts.size()), parts.size(), it -> each.operand(it, extensions)));
+    }
+    return parts;
+  }
+
+  /** A row that still has one of the keys is found by any of its values that is not NULL. */
+  private void requireNotPartlyNull(Reference reference, KeyEvents keys) {
+    String own = String.join(", ", Each.map(reference.childColumns(), it -> "child_row." + it));
+    for (KeyMatch.Part part : parts(reference)) {
+      List<@Nullable Object[]> few = keys.few();
+      if (few != null && Each.all(few, it -> it[part.place()] == null)) {
+        continue;
+      }
+      KeyMatch match = KeyMatch.ofOldKeys(keys, List.of(part));
+      String sql =
+          "SELECT 1 FROM %s AS child_row%s AND pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.>) 0 LIMIT 1"
+              .formatted(child(reference), match.clauses(", "), own);
+      if (statements.guard(
+          RunAs.forKeyOf(reference.child()), sql, match, it -> it.next() != null)) {
+        throw refused(
+            reference, "MATCH FULL does not allow mixing of null and nonnull key values.");
       }
     }
   }
@@ -246,17 +287,13 @@ public final class ReferentialActions {
   private @Nullable List<Object> referenced(Reference reference, KeyEvents keys, boolean missing) {
     List<String> columns = reference.childColumns();
     List<String> own = columns.stream().map(column -> "child_row." + column).toList();
-    KeyMatch match = KeyMatch.ofOldKeys(keys, columns);
-    String absent = "";
-    if (missing) {
-      List<String> same = new ArrayList<>();
-      for (int i = 0; i < own.size(); i++) {
-        same.add("parent_row." + reference.parentColumns().get(i) + KeyMatch.EQUALS + own.get(i));
-      }
-      absent =
-          " AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
-              .formatted(qualified(reference.parent()), String.join(" AND ", same));
-    }
+    KeyMatch match = KeyMatch.ofOldKeys(keys, parts(reference));
+    String absent =
+        missing
+            ? " AND "
+                + KeyComparison.violation(
+                    reference.key(), reference.child(), "child_row", transaction.catalog())
+            : "";
     String sql =
         "SELECT %s FROM %s AS child_row%s%s LIMIT 1"
             .formatted(String.join(", ", own), child(reference), match.clauses(", "), absent);
@@ -297,18 +334,24 @@ public final class ReferentialActions {
   }
 
   private SqlException absent(Reference reference, List<Object> values) {
-    return violation(
-            "insert or update on table \"%s\" violates foreign key constraint \"%s\""
-                .formatted(reference.child().name(), reference.key().name()),
+    return refused(
+            reference,
             "Key (%s)=(%s) is not present in table \"%s\"."
                 .formatted(
                     names(reference.child(), reference.key().columnIds()),
                     texts(reference, values),
-                    reference.parent().name()),
-            reference)
+                    reference.parent().name()))
         .showing(
             ShownValues.ofAbsentKey(
                 reference.child().id(), reference.key().columnIds(), reference.parent().name()));
+  }
+
+  private SqlException refused(Reference reference, String detail) {
+    return violation(
+        "insert or update on table \"%s\" violates foreign key constraint \"%s\""
+            .formatted(reference.child().name(), reference.key().name()),
+        detail,
+        reference);
   }
 
   private SqlException stillReferenced(Reference reference, List<Object> values) {

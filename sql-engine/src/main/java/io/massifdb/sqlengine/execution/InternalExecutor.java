@@ -1,6 +1,8 @@
 package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.ExecutionContext;
@@ -117,6 +119,11 @@ public final class InternalExecutor {
       cursor.drain();
       return cursor.rowCount();
     }
+  }
+
+  /** The table's layout with the expressions of its indexes; see {@link #run}. */
+  public TableLayout indexedLayout(TableDescriptor table) {
+    return plans.indexedLayout(table, transaction.catalog());
   }
 
   /** The types of a query's columns. */

@@ -2,6 +2,8 @@ package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
@@ -218,6 +220,10 @@ public final class SessionPlans {
   private PlanCache.Key key(String sql, List<@Nullable SqlType> given, Viewer viewer) {
     return new PlanCache.Key(
         sql, session.databaseId(), session.searchPath().all(), given, limits(), viewer);
+  }
+
+  public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
+    return services.planner().indexedLayout(table, catalog);
   }
 
   private PlannerSettings limits() {

@@ -125,7 +125,7 @@ final class SessionWiring {
     // DDL and the commit.
     var contexts = new DdlContexts(session, services, transaction, executor.own());
     var ddl = new DdlRunner(session, services, writer, transaction, attempts, executor, contexts);
-    var deferred = new DeferredChecks(executor.own(), transaction, databaseId);
+    var deferred = new DeferredChecks(executor.own(), transaction, session);
     temporary = new TemporaryTables(session, services, transaction, executor.own(), contexts);
     commit =
         new SessionCommit(

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
 import io.massifdb.sqlengine.cursor.CursorCommands;
@@ -139,7 +140,7 @@ public final class TransactionCommands {
 
   public void setConstraints(List<SqlIdentifier> names, boolean deferred) {
     if (transaction.inBlock()) {
-      deferredChecks.set(names.stream().map(it -> it.names.getLast()).toList(), deferred);
+      deferredChecks.set(Each.map(names, it -> it.names), deferred);
     } else {
       writer.notice("WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
     }

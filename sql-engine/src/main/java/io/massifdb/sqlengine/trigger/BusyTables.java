@@ -7,6 +7,7 @@ import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -43,18 +44,25 @@ final class BusyTables {
 
   /**
    * A deferred check finds its rows through the tree of partitions, so it would miss those of a
-   * table that is attached or detached meanwhile.
+   * table that is attached or detached meanwhile. It would also miss rewritten values, unless the
+   * rewrite validates the key.
    */
   static void requireNoPendingKeys(
       String command,
       CatalogSnapshot before,
       CatalogSnapshot after,
-      Predicate<ForeignKey> pending) {
+      Predicate<ForeignKey> hasPendingKeys) {
     for (TableDescriptor changed : after.tablesChangedSince(before)) {
       TableDescriptor old = before.table(changed.id()).orElse(null);
-      if (old == null || parentId(before, old) == parentId(after, changed)) {
+      if (old == null) {
         continue;
       }
+      boolean moved = parentId(before, old) != parentId(after, changed);
+      if (!moved && !isRewritten(old, changed)) {
+        continue;
+      }
+      Predicate<ForeignKey> pending =
+          key -> (moved || !key.validated()) && hasPendingKeys.test(key);
       for (TableDescriptor each : PartitionTree.lineage(before, old)) {
         boolean referencedKeysPending =
             before.referencing(each.id()).stream()
@@ -65,6 +73,14 @@ final class BusyTables {
         }
       }
     }
+  }
+
+  private static boolean isRewritten(TableDescriptor old, TableDescriptor changed) {
+    return old.primary().id() != changed.primary().id()
+        || Each.any(
+            old.visibleColumns(),
+            column ->
+                changed.column(column.name()).filter(it -> it.id() != column.id()).isPresent());
   }
 
   private static long parentId(CatalogSnapshot catalog, TableDescriptor table) {
