@@ -8,6 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Collects rows until there is a batch of them.
 public final class BatchBuilder {
+  private static final int MEASURED_EVERY = 16;
+  private static final int LARGE_BYTES = 256 << 10;
+  private static final int EMPTY_COLUMN_BYTES = 64 * Batch.CAPACITY;
+
   private final List<SqlType> types;
   private Vector[] columns;
   private int rows;
@@ -23,6 +27,19 @@ public final class BatchBuilder {
 
   public boolean isFull() {
     return rows >= Batch.CAPACITY;
+  }
+
+  /// For a producer whose rows may be so wide that a full batch would not fit into memory.
+  public boolean isFullOrLarge() {
+    // Measuring after every row would slow narrow rows down.
+    if (rows > MEASURED_EVERY && rows % MEASURED_EVERY != 0) {
+      return isFull();
+    }
+    long bytes = 0;
+    for (Vector column : columns) {
+      bytes += column.memoryBytes();
+    }
+    return isFull() || bytes >= LARGE_BYTES + (long) EMPTY_COLUMN_BYTES * columns.length;
   }
 
   /// Puts rows of vectors beside each other; a row number below 0 stands for NULLs.

@@ -37,7 +37,7 @@ public final class FunctionScanOperator implements Operator {
   public @Nullable Batch next() {
     context.checkCancelled();
     BatchBuilder builder = new BatchBuilder(plan.types());
-    while (!builder.isFull() && rows.hasNext()) {
+    while (!builder.isFullOrLarge() && rows.hasNext()) {
       builder.appendDatums(row(rows.next()));
     }
     return builder.takeIfAny();

@@ -2,6 +2,7 @@ package io.massifdb.expression.memory;
 
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.ElementList;
+import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class Footprint {
           case byte[] bytes -> OBJECT + bytes.length;
           case ArrayValue array -> LIST + ElementList.of(array.values()).footprint();
           case RecordValue row -> LIST + ofEach(row.values());
+          case Numeric number -> OBJECT + number.digitBytes();
           default -> OBJECT;
         };
   }

@@ -19,7 +19,7 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
 
   private final int size;
 
-  /// 0 until somebody asks; from then on longer copies know theirs too. A race computes it twice.
+  /// 0 until somebody asks; from then on changed copies know theirs too. A race computes it twice.
   private long footprint;
 
   private ElementList(@Nullable Object[][] chunks, int size) {
@@ -58,7 +58,10 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
     @Nullable Object[] chunk = chunks[index / CHUNK].clone();
     chunk[index % CHUNK] = value;
     changed[index / CHUNK] = chunk;
-    return new ElementList(changed, size);
+    ElementList copy = new ElementList(changed, size);
+    copy.footprint =
+        footprint == 0 ? 0 : footprint - Footprint.of(get(index)) + Footprint.of(value);
+    return copy;
   }
 
   /// A copy with more values at its end.

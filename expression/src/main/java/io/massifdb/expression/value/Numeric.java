@@ -30,6 +30,9 @@ public final class Numeric implements Comparable<Numeric> {
   /// A number of so many digits fits into a long.
   private static final int COMPACT_DIGITS = 18;
 
+  /// What a [BigDecimal] takes beside its digits.
+  private static final int DECIMAL_BYTES = 64;
+
   private final Kind kind;
   private final int scale;
   private final long unscaled;
@@ -67,6 +70,11 @@ public final class Numeric implements Comparable<Numeric> {
   /// Whether [#unscaled] and [#scale] are the whole number: most are, and need no [BigDecimal].
   public boolean isCompact() {
     return scale != LARGE;
+  }
+
+  /// About how many bytes the digits take outside of this object.
+  public int digitBytes() {
+    return isCompact() ? 0 : DECIMAL_BYTES + decimal().precision() / 2;
   }
 
   /// The digits of a compact number.

@@ -112,4 +112,12 @@ public final class Batch {
     Arrays.setAll(rows, i -> row(from + i));
     return select(rows, rows.length);
   }
+
+  public long memoryBytes() {
+    long bytes = 0;
+    for (Vector column : columns) {
+      bytes += column.memoryBytes();
+    }
+    return bytes;
+  }
 }

@@ -18,6 +18,8 @@ public final class NumericVector extends Vector {
   /// Null as long as there is no large number.
   private @Nullable Numeric @Nullable [] large;
 
+  private long largeBytes;
+
   public NumericVector(SqlType type, int capacity) {
     super(type, capacity);
     this.digits = new long[capacity];
@@ -72,6 +74,8 @@ public final class NumericVector extends Vector {
               : Arrays.copyOf(objects, digits.length);
       large = objects;
     }
+    Numeric old = objects[row];
+    largeBytes += number.digitBytes() - (old == null ? 0 : old.digitBytes());
     objects[row] = number;
     scales[row] = LARGE;
   }
@@ -109,6 +113,7 @@ public final class NumericVector extends Vector {
   @Override
   public void clear() {
     large = null;
+    largeBytes = 0;
     super.clear();
   }
 
@@ -135,6 +140,6 @@ public final class NumericVector extends Vector {
 
   @Override
   public long memoryBytes() {
-    return digits.length * 9L + (large == null ? 0 : large.length * 64L) + nullBytes();
+    return digits.length * 9L + (large == null ? 0 : large.length * 64L + largeBytes) + nullBytes();
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.expression.vector;
 
+import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.type.SqlType;
 import java.util.Arrays;
 import java.util.Objects;
@@ -8,6 +9,11 @@ import org.jspecify.annotations.Nullable;
 /// Values that have no flat form: interval, arrays, records.
 public final class ObjectVector extends Vector {
   private @Nullable Object[] values;
+
+  /// [#memoryBytes] measures each row once, since its callers ask again after every append.
+  private int measuredRows;
+
+  private long measuredBytes;
 
   public ObjectVector(SqlType type, int capacity) {
     super(type, capacity);
@@ -29,6 +35,8 @@ public final class ObjectVector extends Vector {
   @Override
   public void clear() {
     Arrays.fill(values, 0, size(), null);
+    measuredRows = 0;
+    measuredBytes = 0;
     super.clear();
   }
 
@@ -39,16 +47,27 @@ public final class ObjectVector extends Vector {
 
   @Override
   public void setValue(int row, Object boxed) {
+    put(row, boxed);
+  }
+
+  private void put(int row, @Nullable Object boxed) {
+    if (row < measuredRows) {
+      measuredBytes += Footprint.of(boxed) - Footprint.of(values[row]);
+    }
     values[row] = boxed;
   }
 
   @Override
   void copyValue(Vector source, int sourceRow, int row) {
-    values[row] = ((ObjectVector) source).values[sourceRow];
+    put(row, ((ObjectVector) source).values[sourceRow]);
   }
 
   @Override
   public long memoryBytes() {
-    return values.length * 64L + nullBytes();
+    for (int row = measuredRows; row < size(); row++) {
+      measuredBytes += Footprint.of(values[row]);
+    }
+    measuredRows = Math.max(measuredRows, size());
+    return Math.max(values.length * 64L, measuredBytes) + nullBytes();
   }
 }

@@ -1,8 +1,13 @@
 package io.massifdb.sqlengine.cursor;
 
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.memory.SessionMemory;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -30,6 +35,7 @@ public final class CursorCommands {
   private final StatementPreparer preparer;
   private final StatementDescriber describer;
   private final PlanExecutor executor;
+  private final SessionMemory memory;
 
   public CursorCommands(
       SqlServices services,
@@ -46,6 +52,7 @@ public final class CursorCommands {
     this.preparer = preparer;
     this.describer = describer;
     this.executor = executor;
+    this.memory = new SessionMemory(services.memory(), () -> executor.memoryBudget().limitBytes());
   }
 
   public void declare(Statement.DeclareCursor cursor, Arguments arguments) {
@@ -83,10 +90,10 @@ public final class CursorCommands {
   private void fetch(
       Portal portal, Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
     CursorRows rows = rows(portal);
-    List<@Nullable Object[]> found = rows.fetch(fetch.direction(), fetch.count());
     if (fetch.move()) {
+      long moved = rows.fetch(fetch.direction(), fetch.count(), null);
       transaction.seen();
-      writer.commandComplete("MOVE " + found.size());
+      writer.commandComplete("MOVE " + moved);
       return;
     }
     List<Column> columns = columns(portal);
@@ -95,16 +102,30 @@ public final class CursorCommands {
     if (describeRows) {
       writer.rowDescription(ResultEncoder.withFormats(columns, formats));
     }
-    if (!found.isEmpty()) {
-      new ResultEncoder(
-              writer,
-              executor.evaluation(List.of()),
-              columns.stream().map(Column::type).toList(),
-              formats)
-          .rows(rows.batch(found), 0, found.size());
-    }
+    List<SqlType> types = Each.map(columns, Column::type);
+    ResultEncoder encoder =
+        new ResultEncoder(writer, executor.evaluation(List.of()), types, formats);
+    BatchBuilder pending = new BatchBuilder(types);
+    long fetched =
+        rows.fetch(
+            fetch.direction(),
+            fetch.count(),
+            row -> {
+              pending.appendDatums(row);
+              if (pending.isFullOrLarge()) {
+                send(pending, encoder);
+              }
+            });
+    send(pending, encoder);
     transaction.seen();
-    writer.commandComplete("FETCH " + found.size());
+    writer.commandComplete("FETCH " + fetched);
+  }
+
+  private static void send(BatchBuilder pending, ResultEncoder encoder) {
+    int count = pending.size();
+    if (count > 0) {
+      encoder.rows(pending.take(), 0, count);
+    }
   }
 
   /**
@@ -126,6 +147,14 @@ public final class CursorCommands {
   /** Reads the remaining rows of the cursors WITH HOLD, because their transaction commits. */
   public void holdAll() {
     portals.forEachToHold(this::hold);
+  }
+
+  SessionMemory memory() {
+    return memory;
+  }
+
+  SpillSpace spill() {
+    return services.spill();
   }
 
   CursorRows rows(Portal portal) {
@@ -164,7 +193,13 @@ public final class CursorCommands {
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
     transaction.seen(); // a restart of the transaction would lose the cursor
     return new CursorRows(
-        source, transaction.open().suspendStatement(!plan.readOnly()), plan, keeps);
+            source,
+            transaction.open().suspendStatement(!plan.readOnly()),
+            plan,
+            keeps,
+            memory,
+            spill())
+        .counted(portal.parameters());
   }
 
   static SqlException noCursor(String name) {

@@ -1,19 +1,21 @@
 package io.massifdb.sqlengine.cursor;
 
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.memory.SessionMemory;
+import io.massifdb.execution.spill.PagedRows;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.txnlayer.StatementView;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,37 +24,77 @@ import org.jspecify.annotations.Nullable;
  * said.
  */
 final class CursorRows {
+  /// An estimate for the portal and for operators that have not yet read anything.
+  private static final long CURSOR_BYTES = 4 << 10;
+
+  /// The batch that a query has under way counts up to this part of the limit, so that many cursors
+  /// meet the limit and one over wide rows works as the query alone does.
+  private static final int BATCH_SHARE = 8;
+
   private final List<SqlType> types;
   private final CursorShape shape;
   private final @Nullable StatementView view;
   private boolean keeps;
-  private final List<@Nullable Object[]> rows = new ArrayList<>();
+  private final PagedRows rows;
+  private final SessionMemory memory;
+  private SessionMemory.@Nullable Values parameters;
+  private long reservedBytes;
   private @Nullable ResultCursor source;
   private @Nullable Batch batch;
   private int nextInBatch;
 
-  /** Rows that are not kept any more. */
-  private long forgotten;
-
   private long position;
-  private boolean complete;
 
-  CursorRows(ResultCursor source, StatementView view, PlannedStatement plan, boolean keeps) {
+  CursorRows(
+      ResultCursor source,
+      StatementView view,
+      PlannedStatement plan,
+      boolean keeps,
+      SessionMemory memory,
+      SpillSpace spill) {
     this.source = source;
     this.view = view;
     this.types = plan.types();
     this.shape = CursorShape.of(plan.columns());
     this.keeps = keeps;
+    this.memory = memory;
+    this.rows = new PagedRows(types, memory, spill);
   }
 
-  /** Of a statement that has run to its end. */
-  CursorRows(List<@Nullable Object[]> all, List<Column> columns) {
+  /// Takes the rows of a statement that runs to its end at once, through [#append].
+  CursorRows(List<Column> columns, SessionMemory memory, SpillSpace spill) {
     this.view = null;
     this.types = Each.map(columns, Column::type);
     this.shape = CursorShape.of(columns);
     this.keeps = true;
-    this.complete = true;
-    rows.addAll(all);
+    this.memory = memory;
+    this.rows = new PagedRows(types, memory, spill);
+  }
+
+  /// Counts the cursor and the values that its query keeps alive. If they do not fit, it is closed.
+  CursorRows counted(List<@Nullable Object> values) {
+    try {
+      reserveFor(null);
+      parameters = memory.hold(values);
+      return this;
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  private void reserveFor(@Nullable Batch underWay) {
+    long bytes =
+        CURSOR_BYTES
+            + (underWay == null
+                ? 0
+                : Math.min(underWay.memoryBytes(), memory.limitBytes() / BATCH_SHARE));
+    memory.reserve(bytes - reservedBytes);
+    reservedBytes = bytes;
+  }
+
+  void append(@Nullable Object[] row) {
+    rows.append(row);
   }
 
   CursorShape shape() {
@@ -61,99 +103,58 @@ final class CursorRows {
 
   /** Null when it stands on no row. */
   @Nullable List<@Nullable Object> currentKey(long tableId) {
-    List<@Nullable Object[]> row = current();
-    return row.isEmpty() ? null : shape.key(row.getFirst(), tableId);
+    return isOnRow() ? shape.key(rows.get(position - 1), tableId) : null;
   }
 
-  /** The rows that FETCH gives; the cursor moves on. */
-  List<@Nullable Object[]> fetch(String direction, long count) {
-    List<@Nullable Object[]> found = move(direction, count);
-    int width = shape.shown().size();
-    if (width < types.size() && !found.isEmpty()) {
-      found.replaceAll(row -> Arrays.copyOf(row, width));
-    }
-    return found;
-  }
-
-  private List<@Nullable Object[]> move(String direction, long count) {
+  /// Moves the cursor, hands over the rows that FETCH gives, and returns their number.
+  ///
+  /// @param sink null for MOVE
+  long fetch(String direction, long count, @Nullable Consumer<@Nullable Object[]> sink) {
     return switch (direction) {
-      case "forward" -> count < 0 ? backward(-count) : forward(count);
-      case "backward" -> count < 0 ? forward(-count) : backward(count);
-      case "absolute" -> absolute(count);
-      case "relative" -> relative(count);
+      case "forward" -> walk(count, sink);
+      case "backward" -> walk(-count, sink);
+      case "absolute" -> {
+        if (count < 0) {
+          if (count < -1) {
+            requireKept();
+          }
+          readAll();
+        }
+        yield to(count < 0 ? rows.size() + 1 + count : count, sink);
+      }
+      case "relative" -> to(position + count, sink);
       default -> throw new AssertionError("unknown direction " + direction);
     };
   }
 
-  private List<@Nullable Object[]> forward(long count) {
+  private long walk(long count, @Nullable Consumer<@Nullable Object[]> sink) {
     if (count == 0) {
-      return current();
+      return to(position, sink);
     }
-    List<@Nullable Object[]> found = new ArrayList<>();
-    while (count == Long.MAX_VALUE || found.size() < count) {
-      if (!has(position + 1)) {
-        position = known() + 1;
-        break;
-      }
-      position++;
-      found.add(row(position));
+    long found = 0;
+    while (found < Math.abs(count) && to(position + Long.signum(count), sink) == 1) {
+      Work.checkpoint();
+      found++;
     }
     return found;
   }
 
-  private List<@Nullable Object[]> backward(long count) {
-    if (count == 0) {
-      return current();
-    }
-    requireKept();
-    List<@Nullable Object[]> found = new ArrayList<>();
-    while (count == Long.MAX_VALUE || found.size() < count) {
-      if (position <= 1) {
-        position = 0;
-        break;
-      }
-      position--;
-      found.add(row(position));
-    }
-    return found;
-  }
-
-  private List<@Nullable Object[]> absolute(long count) {
-    if (count < 0) {
-      readAll();
-      return to(known() + 1 + count);
-    }
-    return to(count);
-  }
-
-  private List<@Nullable Object[]> relative(long count) {
-    return count == 0 ? current() : to(position + count);
-  }
-
-  private List<@Nullable Object[]> to(long wanted) {
+  private long to(long wanted, @Nullable Consumer<@Nullable Object[]> sink) {
     if (wanted < position) {
       requireKept();
     }
-    if (wanted <= 0) {
-      position = 0;
-      return List.of();
+    position = wanted <= 0 ? 0 : has(wanted) ? wanted : rows.size() + 1;
+    if (!isOnRow()) {
+      return 0;
     }
-    if (!has(wanted)) {
-      position = known() + 1;
-      return List.of();
+    if (sink != null) {
+      sink.accept(Arrays.copyOf(rows.get(position - 1), shape.shown().size()));
     }
-    position = wanted;
-    return one(row(wanted));
+    return 1;
   }
 
-  private List<@Nullable Object[]> current() {
-    return position >= 1 && position <= known() ? one(row(position)) : List.of();
-  }
-
-  private static List<@Nullable Object[]> one(@Nullable Object[] row) {
-    List<@Nullable Object[]> rows = new ArrayList<>(1);
-    rows.add(row);
-    return rows;
+  private boolean isOnRow() {
+    return position >= 1 && position <= rows.size();
   }
 
   private void requireKept() {
@@ -166,19 +167,11 @@ final class CursorRows {
     }
   }
 
-  private long known() {
-    return forgotten + rows.size();
-  }
-
-  private @Nullable Object[] row(long number) {
-    return rows.get((int) (number - forgotten - 1));
-  }
-
   private boolean has(long number) {
-    while (known() < number && read()) {
+    while (rows.size() < number && read()) {
       // Everything happens in the condition.
     }
-    return known() >= number;
+    return rows.size() >= number;
   }
 
   /** Reads all that is left: the cursor does not need its transaction any more. */
@@ -197,17 +190,21 @@ final class CursorRows {
 
   private boolean read() {
     ResultCursor from = source;
-    if (complete || from == null || view == null) {
+    if (from == null || view == null) {
       return false;
     }
     Batch current = batch;
     if (current == null || nextInBatch == current.size()) {
       current = view.<@Nullable Batch>read(from::next);
+      if (source == null) {
+        // A routine in the query has closed this cursor.
+        return false;
+      }
       batch = current;
       nextInBatch = 0;
+      reserveFor(current);
       if (current == null) {
-        complete = true;
-        close();
+        closeQuery();
         return false;
       }
     }
@@ -215,29 +212,26 @@ final class CursorRows {
     for (int column = 0; column < row.length; column++) {
       row[column] = current.get(nextInBatch, column);
     }
-    nextInBatch++;
-    if (!keeps && !rows.isEmpty()) {
-      rows.removeFirst();
-      forgotten++;
+    if (!keeps) {
+      rows.discardNewest();
     }
-    Headroom.requireNext(rows.size());
-    rows.add(row);
+    rows.append(row);
+    nextInBatch++;
     return true;
   }
 
-  /** Rows as a batch for the encoder. */
-  Batch batch(List<@Nullable Object[]> some) {
-    Vector[] columns =
-        Batch.vectors(types.subList(0, shape.shown().size()), Math.max(1, some.size()));
-    for (@Nullable Object[] row : some) {
-      for (int column = 0; column < columns.length; column++) {
-        columns[column].append(row[column]);
-      }
+  void close() {
+    memory.release(reservedBytes);
+    reservedBytes = 0;
+    try (rows) {
+      closeQuery();
     }
-    return new Batch(some.size(), columns);
   }
 
-  void close() {
+  private void closeQuery() {
+    if (parameters != null) {
+      parameters.close();
+    }
     ResultCursor open = source;
     if (view != null) {
       view.close();

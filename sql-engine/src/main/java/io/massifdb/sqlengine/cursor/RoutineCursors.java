@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.cursor;
 
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.memory.SessionMemory;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.memory.Headroom;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.nested.Bindings;
@@ -15,7 +15,7 @@ import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,8 +31,8 @@ public final class RoutineCursors {
   private final java.util.function.LongSupplier nowMicros;
   private long unnamed;
 
-  /** The rows of one FETCH. */
-  public record Fetched(List<Column> columns, List<@Nullable Object[]> rows) {}
+  /// The outcome of a FETCH or MOVE: how many rows it passed, and the last of them.
+  public record Fetched(List<Column> columns, long count, @Nullable List<@Nullable Object> row) {}
 
   public RoutineCursors(
       SessionTransaction transaction,
@@ -85,28 +85,53 @@ public final class RoutineCursors {
     portal.knowColumns(CursorShape.of(plan.columns()).shown());
     portal.keep(
         new CursorRows(
-            source, transaction.open().suspendStatement(!plan.readOnly()), plan, portal.scrolls()));
+                source,
+                transaction.open().suspendStatement(!plan.readOnly()),
+                plan,
+                portal.scrolls(),
+                memory(),
+                commands.spill())
+            .counted(bindings.values()));
   }
 
   /** A statement that writes, or a command, runs to its end at once. */
   private void complete(Portal portal, NestedStatement statement, Bindings bindings) {
-    List<@Nullable Object[]> rows = new ArrayList<>();
     RowSink sink =
-        (_, row) -> {
-          Headroom.requireNext(rows.size());
-          return rows.add(row);
+        (columns, row) -> {
+          keptRows(portal, columns).append(row);
+          return true;
         };
-    List<Column> columns = Objects.requireNonNull(nested.run(statement, bindings, sink).columns());
+    try {
+      var _ =
+          keptRows(portal, Objects.requireNonNull(nested.run(statement, bindings, sink).columns()));
+    } catch (RuntimeException | Error e) {
+      portal.close();
+      throw e;
+    }
     transaction.nesting().noteNestedEffect();
-    portal.knowColumns(columns);
-    portal.keep(new CursorRows(rows, columns));
+  }
+
+  private CursorRows keptRows(Portal portal, List<Column> columns) {
+    if (portal.rows() == null) {
+      portal.knowColumns(columns);
+      portal.keep(new CursorRows(columns, memory(), commands.spill()).counted(List.of()));
+    }
+    return commands.rows(portal);
+  }
+
+  /// The account that the cursors share with the variables of routines.
+  public SessionMemory memory() {
+    return commands.memory();
   }
 
   public Fetched fetch(String name, String direction, long count) {
     Portal portal = find(name);
+    List<Column> columns = commands.columns(portal);
+    @Nullable Object[][] last = new Object[1][];
+    long passed =
+        nested.reading(() -> commands.rows(portal).fetch(direction, count, row -> last[0] = row));
     return new Fetched(
-        commands.columns(portal),
-        nested.reading(() -> commands.rows(portal).fetch(direction, count)));
+        columns, passed, passed == 0 ? null : Arrays.asList(Objects.requireNonNull(last[0])));
   }
 
   /** Reads the rest of its rows, so that it outlasts the transaction. */

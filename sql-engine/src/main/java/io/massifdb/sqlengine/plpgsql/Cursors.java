@@ -7,9 +7,7 @@ import io.massifdb.sqlengine.cursor.RoutineCursors;
 import io.massifdb.sqlfrontend.plpgsql.Command;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
-import java.util.Arrays;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * OPEN, FETCH, MOVE and CLOSE. A cursor variable holds the name of one of the session's cursors.
@@ -47,19 +45,10 @@ record Cursors(Frame frame, Expressions expressions, Statements statements) {
                     computed, SqlType.INT4, "relative or absolute cursor position is null");
     RoutineCursors.Fetched fetched = frame.runtime.cursors().fetch(name, fetch.direction(), count);
     if (!fetch.into().isEmpty()) {
-      frame.assignRow(fetch.into(), first(fetched));
+      frame.assignRow(fetch.into(), fetched.columns(), fetched.row());
     }
-    frame.rowCount = fetched.rows().size();
+    frame.rowCount = fetched.count();
     frame.setFound(frame.rowCount > 0);
-  }
-
-  /** A row of NULLs when there is none. */
-  static Datum first(RoutineCursors.Fetched fetched) {
-    @Nullable Object[] row =
-        fetched.rows().isEmpty()
-            ? new @Nullable Object[fetched.columns().size()]
-            : fetched.rows().getFirst();
-    return Datum.row(Statements.rowType(fetched.columns()), Arrays.asList(row));
   }
 
   void close(int slot) {

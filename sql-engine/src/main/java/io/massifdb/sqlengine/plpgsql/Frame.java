@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.plpgsql;
 
+import io.massifdb.execution.memory.SessionMemory;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -9,6 +10,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.nested.Bindings;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.Variables;
@@ -20,6 +22,7 @@ import io.massifdb.sqlfrontend.plpgsql.Sql;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,13 +55,12 @@ final class Frame {
   /** The error that the innermost running handler has caught. */
   @Nullable SqlException handled;
 
-  private final @Nullable Object[] values;
+  private final SessionMemory.Values values;
   private final SqlType[] declared;
 
   /** As declared, but for records, which have the type of their value. */
   private final SqlType[] types;
 
-  private final List<@Nullable Object> valueList;
   private final List<SqlType> typeList;
   private final @Nullable Bindings[] bindings;
   private @Nullable EvaluationContext evaluation;
@@ -70,12 +72,12 @@ final class Frame {
     this.runtime = body.runtime;
     this.caller = caller;
     int slots = body.program.variables().size();
-    this.values = new Object[slots];
+    this.values = runtime.cursors().memory().values(slots);
     this.declared = new SqlType[slots];
     this.types = new SqlType[slots];
     Arrays.fill(declared, SqlType.TEXT);
     Arrays.fill(types, SqlType.TEXT);
-    this.valueList = Arrays.asList(values);
+
     this.typeList = Arrays.asList(types);
     this.bindings = new Bindings[body.program.sqlCount()];
     define(body.program.found(), new Datum(false, SqlType.BOOLEAN));
@@ -84,7 +86,7 @@ final class Frame {
   /** Its parameters are the variables as they are at each moment. */
   EvaluationContext evaluation() {
     if (evaluation == null) {
-      evaluation = runtime.executor().evaluation(valueList);
+      evaluation = runtime.executor().evaluation(values);
     }
     return evaluation;
   }
@@ -99,22 +101,27 @@ final class Frame {
     return body.program.variables().get(slot);
   }
 
+  /// Gives the memory of the variables back when the call ends.
+  void release() {
+    values.close();
+  }
+
   // ---- values
 
   /** Gives a variable its type with its value. */
   void define(int slot, Datum datum) {
+    values.set(slot, datum.value());
     declared[slot] = datum.type();
     types[slot] = datum.described().type();
-    values[slot] = datum.value();
   }
 
   /** As {@link #define}, for a variable that keeps its type. */
   void set(int slot, Object value) {
-    values[slot] = value;
+    values.set(slot, value);
   }
 
   void setFound(boolean found) {
-    values[body.program.found()] = found;
+    values.set(body.program.found(), found);
   }
 
   SqlType declaredType(Place place) {
@@ -122,7 +129,7 @@ final class Frame {
   }
 
   Datum get(int slot) {
-    return new Datum(values[slot], types[slot]);
+    return new Datum(values.get(slot), types[slot]);
   }
 
   Datum get(Place place) {
@@ -144,7 +151,7 @@ final class Frame {
     } else {
       RecordValue changed = withField(get(slot), place.fields(), datum, slot);
       // A domain over a row checks all of it.
-      values[slot] = convert(new Datum(changed, types[slot].base()), types[slot]);
+      values.set(slot, convert(new Datum(changed, types[slot].base()), types[slot]));
     }
   }
 
@@ -158,13 +165,33 @@ final class Frame {
               + "\" declared NOT NULL");
     }
     if (!isOpenRecord(type)) {
-      values[slot] = convert(datum, type);
+      values.set(slot, convert(datum, type));
     } else if (datum.value() == null || datum.value() instanceof RecordValue) {
+      values.set(slot, datum.value());
       types[slot] = datum.type().kind() == TypeKind.RECORD ? datum.described().type() : types[slot];
-      values[slot] = datum.value();
     } else {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH, "cannot assign non-composite value to a record variable");
+    }
+  }
+
+  /// Without a row, all places become NULL. As in PostgreSQL, the domains of a row variable's
+  /// fields are then not checked.
+  void assignRow(List<Place> places, List<Column> columns, @Nullable List<@Nullable Object> row) {
+    SqlType target = declared[places.getFirst().slot()];
+    RowType fields = target.row();
+    boolean whole =
+        places.size() == 1
+            && places.getFirst().fields().isEmpty()
+            && target.kind() == TypeKind.RECORD;
+    if (row != null) {
+      assignRow(places, Datum.row(Statements.rowType(columns), row));
+    } else if (whole) {
+      SqlType type = fields == null ? Statements.rowType(columns) : target.base();
+      int width = fields == null ? columns.size() : fields.fields().size();
+      assign(places.getFirst().slot(), Datum.row(type, Collections.nCopies(width, null)));
+    } else {
+      places.forEach(place -> assign(place, Datum.ofText(null)));
     }
   }
 
@@ -242,7 +269,7 @@ final class Frame {
   Bindings bindings(Sql sql) {
     Bindings known = bindings[sql.id()];
     if (known == null) {
-      known = new Bindings(typeList, valueList, new InSight(sql.names(), true), rows);
+      known = new Bindings(typeList, values, new InSight(sql.names(), true), rows);
       bindings[sql.id()] = known;
     }
     return known;

@@ -114,9 +114,7 @@ final class Loops {
         };
     List<Column> columns = nested.run(ready.statement(), ready.bindings(), body).columns();
     if (!turned && columns != null) {
-      frame.assignRow(
-          rows.targets(),
-          Datum.row(Statements.rowType(columns), Collections.nCopies(columns.size(), null)));
+      frame.assignRow(rows.targets(), columns, null);
     }
   }
 
@@ -131,8 +129,8 @@ final class Loops {
       }
       frame.define(rows.slot(), new Datum(null, SqlType.RECORD));
       RoutineCursors.Fetched next = cursors.fetch(name, "forward", 1);
-      for (; !next.rows().isEmpty(); next = cursors.fetch(name, "forward", 1)) {
-        frame.assign(rows.slot(), Cursors.first(next));
+      for (; next.row() != null; next = cursors.fetch(name, "forward", 1)) {
+        frame.assign(rows.slot(), Datum.row(Statements.rowType(next.columns()), next.row()));
         if (!turn()) {
           return;
         }
@@ -145,6 +143,12 @@ final class Loops {
 
   private void elements(Command.Turns.Elements each) {
     Datum datum = expressions.evaluate(each.array());
+    try (var _ = frame.runtime.cursors().memory().hold(Collections.singletonList(datum.value()))) {
+      elements(each, datum);
+    }
+  }
+
+  private void elements(Command.Turns.Elements each, Datum datum) {
     if (datum.value() == null) {
       throw new SqlException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "FOREACH expression must not be null");

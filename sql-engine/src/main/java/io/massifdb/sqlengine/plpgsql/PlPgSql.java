@@ -115,7 +115,15 @@ public final class PlPgSql implements Language {
       SqlException error = runtime.visible(e);
       throw error == null ? e : frame.describe(error);
     } finally {
-      running = frame.caller;
+      leave(frame);
+    }
+  }
+
+  /// Also ends the calls within it, which may have had no stack left to do so themselves.
+  private void leave(Frame frame) {
+    for (Frame it = running; it != null && !it.equals(frame.caller); it = running) {
+      it.release();
+      running = it.caller;
     }
   }
 }

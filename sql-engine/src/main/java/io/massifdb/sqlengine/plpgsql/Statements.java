@@ -147,7 +147,8 @@ final class Statements {
       }
       new ExtraChecks(frame.runtime).tooManyRows(several);
     }
-    frame.assignRow(command.into(), Datum.row(rowType(columns), first.values(columns.size())));
+    frame.assignRow(
+        command.into(), columns, first.count() == 0 ? null : first.values(columns.size()));
   }
 
   /** The detail of {@code print_strict_params}. */

@@ -30,7 +30,7 @@ final class SetResult implements Iterator<@Nullable Object>, ClosableRows {
 
   void add(@Nullable Object row) {
     pending.appendDatums(new @Nullable Object[] {row});
-    if (pending.isFull()) {
+    if (pending.isFullOrLarge()) {
       spool = spool == null ? spools.get() : spool;
       spool.append(requireNonNull(pending.takeIfAny()));
     }

@@ -1,0 +1,10 @@
+CREATE DOMAIN required AS int NOT NULL;
+CREATE TABLE stock (name text, amount required);
+DO $$ DECLARE s stock; BEGIN SELECT * INTO s FROM stock; ASSERT s IS NULL; END $$;
+DO $$ DECLARE s stock; BEGIN DELETE FROM stock RETURNING * INTO s; ASSERT s IS NULL; END $$;
+DO $$ DECLARE s stock; BEGIN EXECUTE 'SELECT 1, 2 WHERE false' INTO s; ASSERT s IS NULL; END $$;
+DO $$ DECLARE s stock := ('a', 1); BEGIN FOR s IN TABLE stock LOOP END LOOP; ASSERT s IS NULL; END $$;
+DO $$ DECLARE s stock; c refcursor; BEGIN OPEN c FOR TABLE stock; FETCH c INTO s; ASSERT s IS NULL; END $$;
+DO $$ DECLARE s stock; BEGIN SELECT 'a', NULL::int INTO s; END $$;
+DO $$ DECLARE n required := 1; BEGIN SELECT 1 INTO n WHERE false; END $$;
+DO $$ DECLARE n required := 1; BEGIN SELECT amount INTO n FROM stock; END $$;
