@@ -1,5 +1,6 @@
 package io.massifdb.distribution;
 
+import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.Locality;
@@ -75,6 +76,7 @@ public final class Demo implements Callable<Integer> {
 
   /** Ends the process with 0, 1 (failed) or 2 (bad usage). */
   public static void main(String[] arguments) {
+    ProcessExit.arm();
     System.exit(
         new CommandLine(new Demo())
             .setExecutionExceptionHandler((failure, commandLine, _) -> {

@@ -1,5 +1,6 @@
 package io.massifdb.server;
 
+import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.server.command.DebugCommand;
 import io.massifdb.server.command.InitCommand;
 import io.massifdb.server.command.Invocation;
@@ -44,6 +45,7 @@ public final class Main implements Invocation {
 
   /** Ends the process with the command's exit code. */
   public static void main(String[] arguments) {
+    ProcessExit.arm();
     System.exit(run(arguments));
   }
 

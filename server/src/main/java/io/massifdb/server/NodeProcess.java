@@ -1,5 +1,6 @@
 package io.massifdb.server;
 
+import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.Identity;
@@ -76,8 +77,8 @@ public final class NodeProcess implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
 
   private final NodeConfiguration configuration;
-  private final SystemClock clock = new SystemClock();
-  private final Scheduler scheduler;
+  private final SystemClock clock;
+  private final VirtualThreadScheduler scheduler;
   private final EventLoops loops;
   private final SecureRandomSource random = new SecureRandomSource();
   private final NodeAddresses addresses = new NodeAddresses();
@@ -93,7 +94,7 @@ public final class NodeProcess implements AutoCloseable {
   private final Membership membership;
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
-  private final CompletableFuture<String> failure = new CompletableFuture<>();
+  private final NodeFailure failure;
   private volatile @Nullable Node node;
   private volatile @Nullable Drain drain;
   private volatile @Nullable Readiness readiness;
@@ -116,10 +117,8 @@ public final class NodeProcess implements AutoCloseable {
     Certificates certificates = configuration.certificates();
     PrivateDirectory.prepare(configuration.data());
     this.disk = new FileDisk(configuration.data());
-    this.repair = new StoreRepair(configuration.data(), disk, clock);
     this.format = new StoreFormat(disk, configuration.data().toString());
     format.check();
-    this.audit = openAuditLog(configuration, clock, metrics);
     Optional<String> obstacle = InlineScheduler.obstacle();
     if (obstacle.isPresent()) {
       LOG.info("short statements take a slower path: {}", obstacle.get());
@@ -130,6 +129,10 @@ public final class NodeProcess implements AutoCloseable {
       this.scheduler = inline;
       this.loops = inline.loops();
     }
+    this.failure = scheduler.failure();
+    this.clock = new SystemClock(failure);
+    this.repair = new StoreRepair(configuration.data(), disk, clock);
+    this.audit = openAuditLog(configuration, clock, metrics);
     this.transport =
         Listeners.open(
             "RPC",
@@ -172,6 +175,7 @@ public final class NodeProcess implements AutoCloseable {
                         certificates == null ? null : certificates.sqlServer(),
                         configuration.trust(),
                         metrics));
+    console.watchFailure(failure);
     Advertised told = configuration.advertised();
     this.self =
         new NodeDescriptor(
@@ -262,7 +266,7 @@ public final class NodeProcess implements AutoCloseable {
 
       member.start();
       member.repairs().start();
-      scheduler.spawn("store-repair", () -> repair.watch(member, this::fail));
+      scheduler.spawn("store-repair", scheduler.vital(() -> repair.watch(member, this::fail)));
       membership.serve(member, undo -> drainOnRequest(member, undo));
       member.awaitReady();
       member.awaitSettings();
@@ -281,6 +285,9 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private Optional<String> trouble() {
+    if (failure.reason() != null) {
+      return Optional.of("the node has failed");
+    }
     if (stopping) {
       return Optional.of("the node is shutting down");
     }
@@ -361,6 +368,9 @@ public final class NodeProcess implements AutoCloseable {
             (message, cause) -> {
               LOG.error("the store stops: {}", message, cause);
               fail(message);
+              if (cause instanceof Error) {
+                failure.threadDied();
+              }
             });
     member.version().keepIn(format);
     // Without a mark the directory is new, or of a cluster that has no active version yet.
@@ -427,7 +437,7 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void fail(String message) {
-    failure.complete(message);
+    failure.report(message);
     IllegalStateException reason = new IllegalStateException(message);
     membership.fail(reason);
     ready.completeExceptionally(reason);
@@ -440,7 +450,7 @@ public final class NodeProcess implements AutoCloseable {
 
   /** Blocks until the node cannot go on, and tells why. */
   public String awaitFailure() {
-    return failure.join();
+    return failure.await();
   }
 
   /** Whether the node has met a corrupt file, of which its next run may rid it. */
@@ -490,6 +500,7 @@ public final class NodeProcess implements AutoCloseable {
     try {
       if (!closed) {
         closed = true;
+        failure.expectStop();
         stop(limit);
       }
       console.close();
@@ -507,6 +518,7 @@ public final class NodeProcess implements AutoCloseable {
     try {
       if (!closed) {
         closed = true;
+        failure.expectStop();
         console.nodeWasKilled();
         transport.close();
         sql.abort();

@@ -72,8 +72,8 @@ public final class HealthMonitor implements AutoCloseable {
   /** The probe blocks while there is no quorum, so it has a thread of its own. */
   public void start(Scheduler scheduler) {
     long started = clock.monotonicNanos();
-    scheduler.spawn("health-probe", () -> repeat(() -> probe(started)));
-    scheduler.spawnLoop("health-watch", () -> repeat(this::watch));
+    scheduler.spawn("health-probe", scheduler.vital(() -> repeat(() -> probe(started))));
+    scheduler.spawnLoop("health-watch", scheduler.vital(() -> repeat(this::watch)));
   }
 
   /** The node has read the catalog: probes that failed while it started no longer count. */

@@ -31,7 +31,7 @@ public final class LeaderTask implements AutoCloseable {
   }
 
   public void start(Scheduler scheduler) {
-    scheduler.spawnBackground(name, this::run);
+    scheduler.spawnBackground(name, scheduler.vital(this::run));
   }
 
   /** A round under way should end soon. */

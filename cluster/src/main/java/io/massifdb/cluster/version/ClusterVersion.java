@@ -239,7 +239,7 @@ public final class ClusterVersion {
   }
 
   public void start(Scheduler scheduler, Clock clock) {
-    scheduler.spawn("cluster-version", () -> keepUpToDate(clock));
+    scheduler.spawn("cluster-version", scheduler.vital(() -> keepUpToDate(clock)));
   }
 
   public void close() {

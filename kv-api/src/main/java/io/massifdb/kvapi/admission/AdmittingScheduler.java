@@ -44,6 +44,11 @@ public final class AdmittingScheduler implements Scheduler {
   }
 
   @Override
+  public Runnable vital(Runnable body) {
+    return scheduler.vital(body);
+  }
+
+  @Override
   public void addCarriers(int count) {
     scheduler.addCarriers(count);
   }

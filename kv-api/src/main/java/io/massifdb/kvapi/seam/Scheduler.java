@@ -35,6 +35,14 @@ public interface Scheduler {
    */
   default void addCarriers(int count) {}
 
+  /**
+   * Marks the body of a thread that the node cannot do without. If the body throws, the node fails
+   * instead of staying up with a part missing.
+   */
+  default Runnable vital(Runnable body) {
+    return body;
+  }
+
   /** A started thread. */
   interface Task {
     void interrupt();

@@ -92,7 +92,7 @@ public final class RaftLogStore implements AutoCloseable {
     found.groups.forEach((range, group) -> groups.put(range, restore(range, group)));
     writer.endFound(found.sealed);
     writer.roll(checkpoint());
-    this.task = scheduler.spawnLoop("raft-log", this::run);
+    this.task = scheduler.spawnLoop("raft-log", scheduler.vital(this::run));
   }
 
   /** Reads what is there and starts the writer; {@link LogCorruption} when it is damaged. */

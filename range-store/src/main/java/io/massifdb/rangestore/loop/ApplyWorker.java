@@ -25,7 +25,7 @@ final class ApplyWorker {
   private ApplyWorker(RaftLoop loop, String name, Function<Runnable, Scheduler.Task> spawn) {
     this.loop = loop;
     this.name = name;
-    this.task = spawn.apply(this::run);
+    this.task = spawn.apply(loop.scheduler().vital(this::run));
   }
 
   /** False when the store is closing: then the work is never done. */

@@ -160,7 +160,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     stager = ApplyWorker.slow(this, "raft-snapshots");
     receiver = new SnapshotReceiver(this, seams.disk(), stager);
     opening.openAll();
-    task = seams.scheduler().spawnShortLoop("raft-loop", this::run);
+    task = seams.scheduler().spawnShortLoop("raft-loop", seams.scheduler().vital(this::run));
     scheduleTick();
   }
 

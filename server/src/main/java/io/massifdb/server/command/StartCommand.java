@@ -1,5 +1,6 @@
 package io.massifdb.server.command;
 
+import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
@@ -185,6 +186,7 @@ public final class StartCommand implements Callable<Integer> {
     for (int repairs = 0; ; repairs++) {
       String failure = running.get().process().awaitFailure();
       if (!running.get().process().wantsRestart() || repairs == REPAIRS_MAX) {
+        ProcessExit.begin();
         throw new IllegalStateException("the node cannot go on: " + failure);
       }
       LOG.warn("the node starts again to repair its engine");

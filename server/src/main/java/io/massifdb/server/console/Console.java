@@ -1,5 +1,6 @@
 package io.massifdb.server.console;
 
+import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.server.console.api.Viewer;
@@ -37,6 +38,7 @@ public final class Console implements AutoCloseable {
   private volatile Supplier<Optional<String>> trouble = Optional::empty;
   private volatile boolean restarting;
   private volatile boolean killed;
+  private volatile NodeFailure failure = new NodeFailure();
   private boolean closed;
 
   /** What there is to see once the node is a running member, and who may see it. */
@@ -119,6 +121,11 @@ public final class Console implements AutoCloseable {
     return controls == null ? Objects.requireNonNull(running).view().node() : controls.viewpoint();
   }
 
+  /** Makes the liveness probe fail when the node has. */
+  public void watchFailure(NodeFailure ofNode) {
+    failure = ofNode;
+  }
+
   private Response handle(Request request) {
     boolean api = request.path().startsWith("/api/");
     if (!request.method().equals("GET")
@@ -129,7 +136,7 @@ public final class Console implements AutoCloseable {
     Running now = running;
     return switch (request.path()) {
       case "/health" -> health(now == null || restarting ? null : now.view());
-      case "/health/live" -> new Response(200, Response.JSON, "{\"status\":\"live\"}\n");
+      case "/health/live" -> failure.reason() == null ? new Response(200, Response.JSON, "{\"status\":\"live\"}\n") : new Response(503, Response.JSON, "{\"status\":\"failed\"}\n");
       case "/metrics" ->
           killed
               ? Response.text(503, KILLED)

@@ -104,7 +104,7 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
 
   /** From now on it logs when the disk is nearly full, and when that is over. */
   public void start(Scheduler scheduler) {
-    scheduler.spawn("disk-watch", this::watch);
+    scheduler.spawn("disk-watch", scheduler.vital(this::watch));
   }
 
   private void watch() {

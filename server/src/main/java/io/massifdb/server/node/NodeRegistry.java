@@ -68,7 +68,7 @@ final class NodeRegistry {
   }
 
   void start(Scheduler scheduler) {
-    scheduler.spawn("node-registry", this::keepUpToDate);
+    scheduler.spawn("node-registry", scheduler.vital(this::keepUpToDate));
   }
 
   void close() {

@@ -53,10 +53,10 @@ public final class Repairs implements MetricSource, AutoCloseable {
   /** Without it the node only answers the checks of others. */
   public void start() {
     Scheduler scheduler = node.seams().scheduler();
-    scheduler.spawn("replica-checks", () -> repeat(rounds::pause, rounds::step));
-    scheduler.spawn("disk-guard", () -> repeat(() -> DiskGuard.STEP, guard::step));
-    scheduler.spawn("system-range", () -> repeat(() -> COLLECT, this::followSystemRange));
-    scheduler.spawn("disk-relief", () -> repeat(() -> RECLAIM, this::reclaim));
+    scheduler.spawn("replica-checks", scheduler.vital(() -> repeat(rounds::pause, rounds::step)));
+    scheduler.spawn("disk-guard", scheduler.vital(() -> repeat(() -> DiskGuard.STEP, guard::step)));
+    scheduler.spawn("system-range", scheduler.vital(() -> repeat(() -> COLLECT, this::followSystemRange)));
+    scheduler.spawn("disk-relief", scheduler.vital(() -> repeat(() -> RECLAIM, this::reclaim)));
   }
 
   private void repeat(Supplier<Duration> pause, Step step) {

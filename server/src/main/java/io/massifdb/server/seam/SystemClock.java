@@ -1,5 +1,6 @@
 package io.massifdb.server.seam;
 
+import org.slf4j.LoggerFactory;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -14,10 +15,18 @@ public final class SystemClock implements Clock, AutoCloseable {
   private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
   private final ScheduledThreadPoolExecutor timers;
-  private final TimedWaits waits = new TimedWaits();
+  private final TimedWaits waits;
+  private final NodeFailure failure;
   private final ElapsedTime elapsed = new ElapsedTime(System::nanoTime, System::currentTimeMillis);
 
   public SystemClock() {
+    this(new NodeFailure());
+  }
+
+  /** A node's clock, which reports the death of its threads. */
+  public SystemClock(NodeFailure failure) {
+    this.failure = failure;
+    waits = new TimedWaits(failure);
     timers =
         new ScheduledThreadPoolExecutor(
             1,
@@ -46,10 +55,20 @@ public final class SystemClock implements Clock, AutoCloseable {
 
   @Override
   public Timer schedule(Duration delay, Runnable action) {
-    ScheduledFuture<?> scheduled = timers.schedule(action, delay.toNanos(), TimeUnit.NANOSECONDS);
+    ScheduledFuture<?> scheduled = timers.schedule(() -> fire(action), delay.toNanos(), TimeUnit.NANOSECONDS);
     return () -> {
       var _ = scheduled.cancel(false);
     };
+  }
+
+  /** Periodic work, such as Raft's ticks, sets its next timer itself and would end unnoticed. */
+  private void fire(Runnable action) {
+    try {
+      action.run();
+    } catch (Error e) {
+      failure.threadDied();
+      LoggerFactory.getLogger(SystemClock.class).error("a timer ended with a failure", e);
+    }
   }
 
   @Override

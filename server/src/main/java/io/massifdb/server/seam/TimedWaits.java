@@ -31,8 +31,8 @@ final class TimedWaits implements AutoCloseable {
   private final Thread watcher;
   private volatile boolean closed;
 
-  TimedWaits() {
-    watcher = Thread.ofPlatform().daemon().name("timed-waits").unstarted(this::watch);
+  TimedWaits(NodeFailure failure) {
+    watcher = Thread.ofPlatform().daemon().name("timed-waits").unstarted(failure.guard(this::watch));
     watcher.start();
   }
 

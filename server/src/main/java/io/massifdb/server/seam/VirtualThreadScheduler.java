@@ -11,6 +11,18 @@ import org.slf4j.LoggerFactory;
 public class VirtualThreadScheduler implements Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadScheduler.class);
 
+  private final NodeFailure failure = new NodeFailure();
+
+  /** Where the death of a {@linkplain #vital vital} thread is reported. */
+  public NodeFailure failure() {
+    return failure;
+  }
+
+  @Override
+  public Runnable vital(Runnable body) {
+    return failure.guard(body);
+  }
+
   @Override
   public Task spawn(String name, Runnable body) {
     return start(Thread.ofVirtual(), name, body);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(20)
 class TimedWaitsTest {
-  private final TimedWaits waits = new TimedWaits();
+  private final TimedWaits waits = new TimedWaits(new NodeFailure());
 
   @AfterEach
   void close() {

@@ -81,7 +81,7 @@ public final class NotificationHub {
       listeners.add(listener);
       if (!running) {
         running = true;
-        scheduler.spawn("notifications", this::run);
+        scheduler.spawn("notifications", scheduler.vital(this::run));
       }
     } finally {
       lock.unlock();

@@ -49,7 +49,7 @@ public final class Schedules implements AutoCloseable {
 
   public void start() {
     new DestinationCheck(services).serve();
-    scheduler.spawnBackground("schedules", this::run);
+    scheduler.spawnBackground("schedules", scheduler.vital(this::run));
   }
 
   @Override

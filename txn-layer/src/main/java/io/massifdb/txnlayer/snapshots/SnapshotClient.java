@@ -55,7 +55,7 @@ public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
 
   /** Registers from now on, until {@link #close}. */
   public void start(Scheduler scheduler) {
-    scheduler.spawn("protected snapshots", this::renew);
+    scheduler.spawn("protected snapshots", scheduler.vital(this::renew));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.server.seam.inline;
 
+import io.massifdb.server.seam.NodeFailure;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.ManualIoEventLoop;
@@ -28,11 +29,11 @@ final class InlineLoop extends ManualIoEventLoop {
     watchdog.add(carrier);
   }
 
-  void start() {
+  void start(NodeFailure failure) {
     Thread thread =
         JdkThreads.virtualOn(carrier::submitLoop)
             .name("sockets")
-            .unstarted(() -> FastThreadLocalThread.runWithFastThreadLocal(this::takeTurns));
+            .unstarted(failure.guard(() -> FastThreadLocalThread.runWithFastThreadLocal(this::takeTurns)));
     setOwningThread(thread);
     thread.start();
     carrier.start();

@@ -43,7 +43,7 @@ public final class InlineScheduler extends VirtualThreadScheduler {
             return loop;
           }
         };
-    started.forEach(InlineLoop::start);
+    started.forEach(loop -> loop.start(failure()));
     watchdog.start();
     this.loops = new EventLoops(group, EpollServerSocketChannel::new, EpollSocketChannel::new);
   }

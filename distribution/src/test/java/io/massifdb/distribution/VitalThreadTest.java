@@ -1,0 +1,103 @@
+package io.massifdb.distribution;
+
+import io.massifdb.server.seam.VirtualThreadScheduler;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.server.NodeProcess;
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.seam.ProcessExit;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node does not stay up without a thread that it needs. */
+@Timeout(180)
+class VitalThreadTest {
+  @Test
+  void onlyAVitalThreadFailsTheNode() throws Exception {
+    var scheduler = new VirtualThreadScheduler();
+    Runnable dies = () -> { throw new IllegalStateException("on purpose"); };
+    scheduler.spawn("ordinary", dies).join();
+    assertThat(scheduler.failure().reason()).isNull();
+    scheduler.spawn("vital", scheduler.vital(dies)).join();
+    assertThat(scheduler.failure().reason()).isEqualTo("a vital thread has died");
+  }
+
+  @Test
+  void theProbesFailAfterATimerDied() throws Exception {
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
+      NodeProcess node = cluster.nodes().getFirst();
+      assertThat(status(node, "/health/live")).isEqualTo(200);
+      node.node().services().clock().schedule(Duration.ZERO, () -> { throw new OutOfMemoryError("on purpose"); });
+      assertThat(node.awaitFailure()).isEqualTo("a vital thread has died");
+      assertThat(status(node, "/health/live")).isEqualTo(503);
+      assertThat(status(node, "/health")).isEqualTo(503);
+    }
+  }
+
+  @Test
+  void theProcessEndsEvenIfItsHeapStaysFull(@TempDir Path directory) throws Exception {
+    Path log = directory.resolve("log");
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + directory,
+                "-cp",
+                System.getProperty("java.class.path"),
+                FullHeap.class.getName())
+            .redirectErrorStream(true)
+            .redirectOutput(log.toFile())
+            .start();
+    try {
+      assertThat(process.waitFor(Duration.ofSeconds(120))).as(Files.readString(log)).isTrue();
+      assertThat(process.exitValue()).isEqualTo(1);
+      assertThat(Files.readString(log)).contains("filling the heap", "a node has failed");
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /** Runs a node and takes all memory, so that the node's own threads die. */
+  static final class FullHeap {
+    static Object[] kept = {};
+
+    public static void main(String[] arguments) {
+      ProcessExit.arm();
+      var _ = EmbeddedCluster.start(1, 0, 0, null);
+      System.out.println("filling the heap");
+      LockSupport.parkNanos(1);
+      for (int size = 4096; ; ) {
+        try {
+          Object[] more = new Object[size];
+          more[0] = kept;
+          kept = more;
+        } catch (OutOfMemoryError _) {
+          size = 1;
+          LockSupport.parkNanos(200_000_000);
+        }
+      }
+    }
+
+    private FullHeap() {}
+  }
+
+  private static int status(NodeProcess node, String path) throws Exception {
+    var connection =
+        (HttpURLConnection)
+            URI.create("http://" + node.httpAddress() + path).toURL().openConnection();
+    try {
+      return connection.getResponseCode();
+    } finally {
+      connection.disconnect();
+    }
+  }
+}
