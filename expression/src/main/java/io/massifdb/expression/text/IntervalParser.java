@@ -56,6 +56,13 @@ public final class IntervalParser {
         : parser.parse(plain);
   }
 
+  /// Whether the text means something else for a type with fields, as `7` and `1:30` do.
+  public static boolean dependsOnFields(String text, IntervalStyle style) {
+    Interval plain = parse(text, IntervalFields.ALL, style);
+    return !plain.equals(parse(text, IntervalFields.of("day", "hour"), style))
+        || !plain.equals(parse(text, IntervalFields.of("minute", "second"), style));
+  }
+
   private SqlException invalid() {
     return new SqlException(
         SqlState.INVALID_DATETIME_FORMAT,

@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.expression.text.IntervalParser;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextParser;
@@ -98,7 +100,13 @@ public final class StatementRunner {
     List<Object> values = new ArrayList<>(types.size());
     try {
       for (int i = 0; i < types.size(); i++) {
-        values.add(TextParser.parse(shape.literals().get(i).text(), types.get(i), evaluation));
+        String text = shape.literals().get(i).text();
+        if (types.get(i).kind() == TypeKind.INTERVAL
+            && IntervalParser.dependsOnFields(text, evaluation.textStyle().intervals())) {
+          // A literal is read with the fields of its column, which a parameter's type lacks.
+          return null;
+        }
+        values.add(TextParser.parse(text, types.get(i), evaluation));
       }
       return values;
     } catch (SqlException _) {
