@@ -1,5 +1,7 @@
 package io.massifdb.server.embedded;
 
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,8 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * What statements cost that does not depend on the machine's speed: bytes allocated and threads put
- * to sleep, in all of three nodes and the client, which is part of both. The bounds are what was
- * reached, with some room: who passes them has made the hot path longer.
+ * to sleep, in all of three nodes and the client, which is part of both. Each test also runs the longer path that its bound on bytes guards against, and fails if the bound would admit that path.
  */
 class StatementEffortTest {
   private static final int READS = 4_000;
@@ -30,47 +31,61 @@ class StatementEffortTest {
   /** The cheapest counts: background work allocates too, and the more the slower the machine. */
   private static final int WINDOWS = 20;
 
-  /** What one client does so many times. */
-  private interface Work {
-    void run(Connection connection, int count) throws SQLException;
-  }
 
   private record Effort(long allocatedBytes, double sleeps) {}
 
+  private static EmbeddedCluster cluster;
+
+  @BeforeAll
+  static void start() throws SQLException {
+    assumeTrue(Files.exists(Path.of("/proc/self/task")));
+    cluster = EmbeddedCluster.start(3, 0, 0, null);
+    try (Connection connection = connect(cluster, 0);
+        Statement statement = connection.createStatement()) {
+      statement.execute("CREATE TABLE effort (id int PRIMARY KEY, v int NOT NULL)");
+      statement.execute("INSERT INTO effort VALUES (1, 1), (2, 2), (3, 3)");
+statement.execute("CREATE TABLE derived (id int PRIMARY KEY, v int, w int GENERATED ALWAYS AS (v) STORED)");
+statement.execute("INSERT INTO derived TABLE effort");
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
   @Test
-  void pointRead() throws SQLException, IOException {
-    Effort effort = effort("a read by key", READS, StatementEffortTest::read);
-    assertThat(effort.allocatedBytes).isLessThan(33_000);
+  void aReadByKeyIsOneRequest() throws SQLException, IOException {
+    Effort effort = effort("SELECT v FROM effort WHERE id = ?", READS);
+    Effort twoRequests =
+        effort("SELECT v FROM effort WHERE id = (SELECT id FROM effort WHERE id = ?)", READS / 4);
+    assertThat(30_000L).isStrictlyBetween(effort.allocatedBytes, twoRequests.allocatedBytes);
     assertThat(effort.sleeps).isLessThan(20);
   }
 
-  /** It takes up to 98,000 bytes without the optimising JIT, and 80,000 with it. */
   @Test
-  void update() throws SQLException, IOException {
-    Effort effort = effort("an update by key", WRITES, StatementEffortTest::update);
-    assertThat(effort.allocatedBytes).isLessThan(120_000);
+  void anUpdateByKeyIsOneRequest() throws SQLException, IOException {
+    Effort effort = effort("UPDATE effort SET v = v + 1 WHERE id = ?", WRITES);
+    // Only the gateway computes generated columns, so it locks and reads the row first.
+    Effort lockedRead = effort("UPDATE derived SET v = v + 1 WHERE id = ?", WRITES);
+    assertThat(100_000L).isStrictlyBetween(effort.allocatedBytes, lockedRead.allocatedBytes);
     assertThat(effort.sleeps).isLessThan(80);
   }
 
   /** The mean of one client at each node in turn. */
-  private static Effort effort(String name, int count, Work work) throws SQLException, IOException {
-    assumeTrue(Files.exists(Path.of("/proc/self/task")));
-    try (EmbeddedCluster cluster = EmbeddedCluster.start(3, 0, 0, null)) {
-      try (Connection connection = connect(cluster, 0);
-          Statement statement = connection.createStatement()) {
-        statement.execute("CREATE TABLE effort (id int PRIMARY KEY, v int NOT NULL)");
-        statement.execute("INSERT INTO effort VALUES (1, 1), (2, 2), (3, 3)");
-      }
+  private static Effort effort(String sql, int count) throws SQLException, IOException {
       long allocated = 0;
       long sleeps = 0;
       for (int node = 0; node < 3; node++) {
         try (Connection connection = connect(cluster, node)) {
-          work.run(connection, count);
+          run(connection, sql, count);
           long fewestBytes = Long.MAX_VALUE;
           long sleepsBefore = sleeps();
           for (int window = 0; window < WINDOWS; window++) {
             long bytesBefore = allocatedBytes();
-            work.run(connection, count / WINDOWS);
+            run(connection, sql, count / WINDOWS);
             fewestBytes = Math.min(fewestBytes, allocatedBytes() - bytesBefore);
           }
           allocated += fewestBytes * WINDOWS;
@@ -78,9 +93,8 @@ class StatementEffortTest {
         }
       }
       Effort effort = new Effort(allocated / (3L * count), sleeps / (3.0 * count));
-      System.out.printf("%s: %d bytes, %.1f sleeps%n", name, effort.allocatedBytes, effort.sleeps);
-      return effort;
-    }
+      System.out.printf("%s: %d bytes, %.1f sleeps%n", sql, effort.allocatedBytes, effort.sleeps);
+return effort;
   }
 
   private static Connection connect(EmbeddedCluster cluster, int node) throws SQLException {
@@ -88,26 +102,11 @@ class StatementEffortTest {
         "jdbc:postgresql://127.0.0.1:" + cluster.sqlPort(node) + "/massif", "massif", "");
   }
 
-  private static void read(Connection connection, int count) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement("SELECT v FROM effort WHERE id = ?")) {
+  private static void run(Connection connection, String sql, int count) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < count; i++) {
         statement.setInt(1, 1 + i % 3);
-        try (ResultSet row = statement.executeQuery()) {
-          if (!row.next()) {
-            throw new AssertionError("the row is not there");
-          }
-        }
-      }
-    }
-  }
-
-  private static void update(Connection connection, int count) throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement("UPDATE effort SET v = v + 1 WHERE id = ?")) {
-      for (int i = 0; i < count; i++) {
-        statement.setInt(1, 1 + i % 3);
-        if (statement.executeUpdate() != 1) {
+        if (!(statement.execute() ? statement.getResultSet().next() : statement.getUpdateCount() == 1)) {
           throw new AssertionError("the row is not there");
         }
       }
