@@ -83,7 +83,7 @@ final class FormatCheck {
   private static boolean isNewFunction(String name) {
     List<Function> overloads = FunctionLibrary.functions(name);
     return !overloads.isEmpty()
-        && overloads.stream().allMatch(it -> it.flags().contains(Function.Flag.SINCE_VERSION_6));
+        && overloads.stream().allMatch(it -> it.feature() != FormatFeature.BASE);
   }
 
   private static boolean isNewType(String name) {

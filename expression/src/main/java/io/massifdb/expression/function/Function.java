@@ -1,5 +1,6 @@
 package io.massifdb.expression.function;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.expression.aggregate.Accumulator;
 import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -58,8 +59,8 @@ public record Function(
     STABLE,
     /// Needs the catalogue, the session or a sequence: never part of a program at a range.
     GATEWAY_ONLY,
-    /// Unknown to nodes before format version 6.
-    SINCE_VERSION_6,
+    /// Unknown to nodes that lack [FormatFeature#APPLICATION_TYPES].
+    NEEDS_APPLICATION_TYPES,
     /// An aggregate that may be computed of parts of the rows and merged in their order: it gives
     /// the same value then, in its last digit, and fails on the same rows.
     MERGEABLE
@@ -116,6 +117,11 @@ public record Function(
   @FunctionalInterface
   public non-sealed interface Aggregate extends Implementation {
     Accumulator create(List<SqlType> arguments, SqlType result, EvaluationContext context);
+  }
+
+  /// The feature that a node needs to know the function.
+  public FormatFeature feature() {
+    return flags.contains(Flag.NEEDS_APPLICATION_TYPES) ? FormatFeature.APPLICATION_TYPES : FormatFeature.BASE;
   }
 
   public boolean isStrict() {

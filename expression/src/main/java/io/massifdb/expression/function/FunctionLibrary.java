@@ -94,7 +94,7 @@ public final class FunctionLibrary {
     SetFunctions.register(registry);
     EnumFunctions.register(registry);
     AggregateFunctions.register(registry);
-    registry.since(6);
+    registry.flagFollowing(Function.Flag.NEEDS_APPLICATION_TYPES);
     PartitionHash.register(registry);
     ComparisonFunctions.registerDataTypes(registry);
     BitFunctions.register(registry);

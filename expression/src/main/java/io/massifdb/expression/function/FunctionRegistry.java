@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// an argument that may be left out, `variadic type` the last one that may be repeated.
 public final class FunctionRegistry {
   private final List<Entry> entries = new ArrayList<>();
-  private int since = 5;
+  private final Set<Flag> common = EnumSet.noneOf(Flag.class);
 
   /// One entry under construction.
   public static final class Entry {
@@ -86,10 +86,10 @@ public final class FunctionRegistry {
     }
   }
 
-  /// What is registered from now on is unknown to nodes before this format version.
-  void since(int formatVersion) {
-    since = formatVersion;
-  }
+  /// Gives the flag to every function that is registered from now on.
+  void flagFollowing(Flag flag) {
+ common.add(flag);
+}
 
   /// Registers functions as members of an extension.
   public void extension(Extension extension, Consumer<FunctionRegistry> members) {
@@ -99,9 +99,7 @@ public final class FunctionRegistry {
   }
 
   private Entry add(Entry entry) {
-    if (since >= 6) {
-      entry.with(Flag.SINCE_VERSION_6);
-    }
+    entry.flags.addAll(common);
     entries.add(entry);
     return entry;
   }

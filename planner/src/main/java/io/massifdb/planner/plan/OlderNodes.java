@@ -49,6 +49,6 @@ public final class OlderNodes {
   private static boolean isNew(Expression node) {
     return node.type().feature() != FormatFeature.BASE
         || (node instanceof Expression.Call call
-            && call.function().flags().contains(Function.Flag.SINCE_VERSION_6));
+            && call.function().feature() != FormatFeature.BASE);
   }
 }
