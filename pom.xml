@@ -50,6 +50,9 @@
     <massif.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</massif.test.jit>
     <!-- JVMs that run the tests of server, simulation and distribution, beside which little else builds. -->
     <massif.test.forks>2</massif.test.forks>
+    <!-- Tests with the tag "long" run with -Dmassif.long. A second tag names their part of .ci/run. -->
+    <massif.test.excluded>long</massif.test.excluded>
+    <massif.processes.required>true</massif.processes.required>
     <!-- The build directory of each module; the profile "quick" has its own. -->
     <massif.target>target</massif.target>
     <!-- Modules that no application depends on set this, and get no Maven artifacts in the profile "release". -->
@@ -297,6 +300,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <argLine>${massif.test.jit} @{argLine} --enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m</argLine>
+          <excludedGroups>${massif.test.excluded}</excludedGroups>
           <systemPropertyVariables>
             <massif.etcd.testdata>${massif.etcd.testdata}</massif.etcd.testdata>
             <massif.shared>${massif.shared}</massif.shared>
@@ -447,6 +451,7 @@
       <activation><property><name>massif.long</name></property></activation>
       <properties>
         <massif.test.jit/>
+        <massif.test.excluded/>
         <massif.test.forks>1</massif.test.forks>
       </properties>
     </profile>

@@ -168,7 +168,7 @@
                 <configuration>
                   <forkCount>1</forkCount>
                   <includes><include>**/*IT.java</include></includes>
-                  <failIfNoTests>true</failIfNoTests>
+                  <failIfNoTests>${massif.processes.required}</failIfNoTests>
                 </configuration>
               </execution>
             </executions>

@@ -1,6 +1,5 @@
 package io.massifdb.distribution;
 
-import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.Locality;
@@ -8,6 +7,7 @@ import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.shell.Shell;
 import io.massifdb.sqllogictest.fuzz.Fuzz;
 import java.io.IOException;

@@ -21,9 +21,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Debezium's embedded engine, in a process of its own, follows a cluster under load while nodes are
  * killed. It is then killed itself in the middle of a large transaction.
  */
-@EnabledIfSystemProperty(named = "massif.long", matches = "true")
+@Tag("long")
+@Tag("streams")
 @Timeout(600)
 class DebeziumTest {
   private static final Path SOURCES = Path.of("src/test/debezium").toAbsolutePath();

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DriverApiTest {
   /** The commit of the last release; a release moves it. */
-  private static final String RELEASE = "ef7c3c3c1db9a90d347973f8b5da47969a991083";
+  private static final String RELEASE =
+      Repository.read(Repository.root().resolve(".ci/last-release")).strip();
 
   @TempDir private static Path directory;
 

@@ -6,15 +6,16 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.PGReplicationStream;
 
 /** A large transaction streams beside other load, through nodes with 384 MiB of heap. */
-@EnabledIfSystemProperty(named = "massif.long", matches = "true")
+@Tag("long")
+@Tag("streams")
 @Timeout(600)
 class LargeStreamTest {
   private static final int ROWS = Integer.getInteger("massif.rows", 1_000_000);

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * property {@code massif.previous} names the launcher of the last release, and {@code massif.rows}
  * says how many rows a node misses while it is down.
  */
-@EnabledIfSystemProperty(named = "massif.long", matches = "|true")
+@Tag("long")
+@Tag("upgrade")
 @Timeout(900)
 class RollingMaintenanceTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -62,7 +64,7 @@ class RollingMaintenanceTest {
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
       roll(nodes, bank, null, 0, 1);
-      assertThat(nodes.admin(0, "finalize")).startsWith("1 ").contains("node 3 speaks 2-5");
+      assertThat(nodes.admin(0, "finalize")).startsWith("1 ").contains("node 3 speaks 2-6");
       roll(nodes, bank, null, 2);
       changeSchema(bank, "by_new");
       assertThat(nodes.admin(0, "status")).contains("is not finalized");
@@ -76,7 +78,7 @@ class RollingMaintenanceTest {
 
       roll(nodes, bank, null, 0, 1, 2);
 
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 6 is active");
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 7 is active");
       report("finalize", bank);
       bank.check();
       assertThat(errors).isEmpty();
@@ -102,11 +104,11 @@ class RollingMaintenanceTest {
   private void finalizeWithoutThirdNode(RealNodes nodes, Path previous) throws Exception {
     try (PooledBank bank = new PooledBank(nodes.url())) {
       nodes.terminate(2);
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 6 is active");
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 7 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
       nodes.relaunch(2, previous);
-      while (!nodes.logOf(2).contains("the cluster's active version is 6: upgrade it")) {
+      while (!nodes.logOf(2).contains("the cluster's active version is 7: upgrade it")) {
         Thread.sleep(100);
       }
       report("finalize", bank);
@@ -115,7 +117,7 @@ class RollingMaintenanceTest {
       stopAtOnce(nodes, 0, 1, 2);
       assertThat(nodes.relaunch(1, previous).waitFor()).isEqualTo(1);
       assertThat(nodes.logOf(1))
-          .contains("has format version 6, and this build reads versions up to 5");
+          .contains("has format version 7, and this build reads versions up to 6");
       assertThat(errors).isEmpty();
     }
   }

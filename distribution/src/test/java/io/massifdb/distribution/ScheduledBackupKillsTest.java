@@ -15,13 +15,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A schedule goes on while each of three processes is killed in turn. */
-@EnabledIfSystemProperty(named = "massif.long", matches = "true")
+@Tag("long")
+@Tag("backup")
 class ScheduledBackupKillsTest {
   private static final String PASSPHRASE = "open sesame";
   private static final String JOBS = " FROM massif_internal.massif_jobs WHERE kind = 'BACKUP'";

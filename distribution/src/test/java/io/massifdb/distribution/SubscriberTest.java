@@ -11,13 +11,14 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A PostgreSQL 15 subscriber follows a cluster under load while nodes are killed. */
-@EnabledIfSystemProperty(named = "massif.long", matches = "true")
+@Tag("long")
+@Tag("streams")
 @Timeout(400)
 class SubscriberTest {
   private static final String ALL_ROWS =

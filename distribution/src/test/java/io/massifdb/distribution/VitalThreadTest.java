@@ -1,12 +1,11 @@
 package io.massifdb.distribution;
 
-import io.massifdb.server.seam.VirtualThreadScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.seam.ProcessExit;
+import io.massifdb.server.seam.VirtualThreadScheduler;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -23,7 +22,10 @@ class VitalThreadTest {
   @Test
   void onlyAVitalThreadFailsTheNode() throws Exception {
     var scheduler = new VirtualThreadScheduler();
-    Runnable dies = () -> { throw new IllegalStateException("on purpose"); };
+    Runnable dies =
+        () -> {
+          throw new IllegalStateException("on purpose");
+        };
     scheduler.spawn("ordinary", dies).join();
     assertThat(scheduler.failure().reason()).isNull();
     scheduler.spawn("vital", scheduler.vital(dies)).join();
@@ -35,7 +37,14 @@ class VitalThreadTest {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       NodeProcess node = cluster.nodes().getFirst();
       assertThat(status(node, "/health/live")).isEqualTo(200);
-      node.node().services().clock().schedule(Duration.ZERO, () -> { throw new OutOfMemoryError("on purpose"); });
+      node.node()
+          .services()
+          .clock()
+          .schedule(
+              Duration.ZERO,
+              () -> {
+                throw new OutOfMemoryError("on purpose");
+              });
       assertThat(node.awaitFailure()).isEqualTo("a vital thread has died");
       assertThat(status(node, "/health/live")).isEqualTo(503);
       assertThat(status(node, "/health")).isEqualTo(503);

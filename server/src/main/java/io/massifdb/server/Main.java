@@ -1,6 +1,5 @@
 package io.massifdb.server;
 
-import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.server.command.DebugCommand;
 import io.massifdb.server.command.InitCommand;
 import io.massifdb.server.command.Invocation;
@@ -9,6 +8,7 @@ import io.massifdb.server.command.RangeCommand;
 import io.massifdb.server.command.StartCommand;
 import io.massifdb.server.command.cert.CertCommand;
 import io.massifdb.server.command.config.Spelling;
+import io.massifdb.server.seam.ProcessExit;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;

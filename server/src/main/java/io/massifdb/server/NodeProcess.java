@@ -1,6 +1,5 @@
 package io.massifdb.server;
 
-import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.Identity;
@@ -17,7 +16,6 @@ import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Engine;
-import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.EngineFailure;
@@ -38,6 +36,7 @@ import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.server.repair.StoreRepair;
+import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;

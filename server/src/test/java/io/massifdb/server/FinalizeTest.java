@@ -83,7 +83,7 @@ class FinalizeTest {
       assertThat(Main.run("node", "finalize", "--rpc", cluster.node(1).rpcAddress())).isZero();
 
       NodeProcess back = cluster.restart(2);
-      assertThat(formats(directory)).containsExactly("6", "6", "6");
+      assertThat(formats(directory)).containsExactly("7", "7", "7");
       assertThat(Objects.requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
           .hasSeconds(9);
     }

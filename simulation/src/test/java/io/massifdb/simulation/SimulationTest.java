@@ -6,23 +6,18 @@ import io.massifdb.simulation.workload.WorkloadKind;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One seed of each workload under faults; thousands are a matter of {@code massif simulate}. */
+/** Two seeds of each workload under faults; thousands are a matter of {@code massif simulate}. */
 class SimulationTest {
   private static final Duration FAULTS = Duration.ofSeconds(5);
 
-  /**
-   * Seeds that failed once. 8: a statement that the server repeated after its schema lease had
-   * ended was answered without having been run. 155: an index was gone for writers while others
-   * still read it. 4: a row had a column that its reader did not know. 800590: a scan had locked a
-   * row, the lock was lost, and nobody noticed. 132: a setval whose answer was lost was applied
-   * twice.
-   */
+  /** Continuous integration takes {@code massif.seed} from the id of the commit. */
   @ParameterizedTest
-  @CsvSource({"8, SEQUENTIAL", "155, DDL", "4, DDL_COLUMNS", "800590, QUEUE", "132, SEQUENCES"})
-  void whatFailedOncePasses(long seed, WorkloadKind workload) {
+  @EnumSource(WorkloadKind.class)
+  void theSeedOfThisCommitPasses(WorkloadKind workload) {
+    long seed =
+        Long.getLong("massif.seed", 155) + Integer.toUnsignedLong(workload.name().hashCode());
     Outcome outcome =
         Simulation.run(
             new SimulationSettings(

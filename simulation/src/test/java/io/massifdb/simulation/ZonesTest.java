@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -87,7 +87,8 @@ class ZonesTest {
 
   @ParameterizedTest
   @CsvSource({"2, false", "3, true", "4, false", "5, true", "6, true", "7, true"})
-  @EnabledIfSystemProperty(named = "massif.long", matches = ".*")
+  @Tag("long")
+  @Tag("zones")
   void loseAZone(long seed, boolean silently) {
     play(
         seed,
@@ -236,7 +237,8 @@ class ZonesTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.long", matches = ".*")
+  @Tag("long")
+  @Tag("zones")
   void aSkewedLoadEvensOutAndThenNothingMoves() {
     NodeSettings settings =
         NodeSettings.DEFAULT

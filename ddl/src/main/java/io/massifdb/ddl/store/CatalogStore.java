@@ -120,7 +120,8 @@ public final class CatalogStore implements AutoCloseable {
 
   /** Starts renewing the lease in the background. */
   public void start() {
-    scheduler.spawn("catalog-lease", scheduler.vital(() -> renewal.keepRenewing(fences::prolongAll)));
+    scheduler.spawn(
+        "catalog-lease", scheduler.vital(() -> renewal.keepRenewing(fences::prolongAll)));
   }
 
   @Override

@@ -36,6 +36,7 @@ final class Cluster implements AutoCloseable {
   private final int firstPort = Ports.reserve(3 * NODES_MAX);
   private final Map<Integer, Program> running = new TreeMap<>();
   private final List<Program> started = new ArrayList<>();
+  private String launcher = Program.MASSIF;
 
   /**
    * @param environment of all nodes and commands
@@ -76,6 +77,11 @@ final class Cluster implements AutoCloseable {
 
   // ---- nodes
 
+  /** Nodes that start from now on run this build. */
+  void useLauncher(String script) {
+    launcher = script;
+  }
+
   /** Starts the founders that do not run yet and initialises them. */
   void found(String... initOptions) throws Exception {
     for (int node : FOUNDERS) {
@@ -96,7 +102,7 @@ final class Cluster implements AutoCloseable {
    */
   void launch(int node, String... wrapper) throws IOException {
     List<String> command = new ArrayList<>(List.of(wrapper));
-    command.addAll(List.of(Program.MASSIF, "start", "--data", data(node).toString()));
+    command.addAll(List.of(launcher, "start", "--data", data(node).toString()));
     command.addAll(List.of("--sql", HOST + ":" + sqlPort(node), "--rpc", rpc(node)));
     command.addAll(List.of("--http", HOST + ":" + httpPort(node)));
     command.addAll(

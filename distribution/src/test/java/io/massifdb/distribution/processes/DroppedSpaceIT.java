@@ -7,13 +7,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The space of dropped tables and indexes is given back, and nothing else with it. */
-@EnabledIfSystemProperty(named = "massif.long", matches = "true")
+@Tag("long")
+@Tag("nodes")
 class DroppedSpaceIT {
   @Test
   void isGivenBack(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,8 +57,8 @@ class InstallIT {
 
   /** What is committed is enough, and one command builds it. */
   @Test
+  @Tag("long")
   void thePackagesOfACloneWork() throws Exception {
-    assumeTrue(Boolean.getBoolean("massif.long"), "SKIPPED: a second build needs -Dmassif.long");
     assumeTrue(Files.exists(CHECKOUT.resolve(".git")), "SKIPPED: the sources have no Git history");
     Path clone = directory.resolve("a clone");
     run(directory, "git", "clone", "--depth=1", CHECKOUT.toUri().toString(), clone.toString());

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Three founders; a fourth node joins, one leaves, a fifth joins, one is killed and replaced, comes
  * back, and comes back empty.
  */
-@EnabledIfSystemProperty(named = "massif.long", matches = "true")
+@Tag("long")
+@Tag("nodes")
 class MembershipIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;

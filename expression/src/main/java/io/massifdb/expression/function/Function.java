@@ -1,12 +1,12 @@
 package io.massifdb.expression.function;
 
-import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.expression.aggregate.Accumulator;
 import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -121,7 +121,9 @@ public record Function(
 
   /// The feature that a node needs to know the function.
   public FormatFeature feature() {
-    return flags.contains(Flag.NEEDS_APPLICATION_TYPES) ? FormatFeature.APPLICATION_TYPES : FormatFeature.BASE;
+    return flags.contains(Flag.NEEDS_APPLICATION_TYPES)
+        ? FormatFeature.APPLICATION_TYPES
+        : FormatFeature.BASE;
   }
 
   public boolean isStrict() {

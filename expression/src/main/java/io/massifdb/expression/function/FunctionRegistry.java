@@ -88,8 +88,8 @@ public final class FunctionRegistry {
 
   /// Gives the flag to every function that is registered from now on.
   void flagFollowing(Flag flag) {
- common.add(flag);
-}
+    common.add(flag);
+  }
 
   /// Registers functions as members of an extension.
   public void extension(Extension extension, Consumer<FunctionRegistry> members) {

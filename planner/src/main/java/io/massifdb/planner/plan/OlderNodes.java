@@ -2,7 +2,6 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;

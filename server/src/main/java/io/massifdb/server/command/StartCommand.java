@@ -1,6 +1,5 @@
 package io.massifdb.server.command;
 
-import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
@@ -16,6 +15,7 @@ import io.massifdb.server.log.ProcessLog;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
+import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.PrintWriter;

@@ -1,12 +1,12 @@
 package io.massifdb.server.console;
 
-import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.server.console.api.Viewer;
 import io.massifdb.server.console.history.ClusterWatch;
 import io.massifdb.server.login.Logins;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.session.Version;
@@ -136,7 +136,10 @@ public final class Console implements AutoCloseable {
     Running now = running;
     return switch (request.path()) {
       case "/health" -> health(now == null || restarting ? null : now.view());
-      case "/health/live" -> failure.reason() == null ? new Response(200, Response.JSON, "{\"status\":\"live\"}\n") : new Response(503, Response.JSON, "{\"status\":\"failed\"}\n");
+      case "/health/live" ->
+          failure.reason() == null
+              ? new Response(200, Response.JSON, "{\"status\":\"live\"}\n")
+              : new Response(503, Response.JSON, "{\"status\":\"failed\"}\n");
       case "/metrics" ->
           killed
               ? Response.text(503, KILLED)

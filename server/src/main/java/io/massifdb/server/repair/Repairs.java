@@ -55,7 +55,8 @@ public final class Repairs implements MetricSource, AutoCloseable {
     Scheduler scheduler = node.seams().scheduler();
     scheduler.spawn("replica-checks", scheduler.vital(() -> repeat(rounds::pause, rounds::step)));
     scheduler.spawn("disk-guard", scheduler.vital(() -> repeat(() -> DiskGuard.STEP, guard::step)));
-    scheduler.spawn("system-range", scheduler.vital(() -> repeat(() -> COLLECT, this::followSystemRange)));
+    scheduler.spawn(
+        "system-range", scheduler.vital(() -> repeat(() -> COLLECT, this::followSystemRange)));
     scheduler.spawn("disk-relief", scheduler.vital(() -> repeat(() -> RECLAIM, this::reclaim)));
   }
 

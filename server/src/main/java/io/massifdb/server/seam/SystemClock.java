@@ -1,12 +1,12 @@
 package io.massifdb.server.seam;
 
-import org.slf4j.LoggerFactory;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /** The system's clocks; monotonic time is {@link ElapsedTime}. Thread-safe. */
 public final class SystemClock implements Clock, AutoCloseable {
@@ -55,7 +55,8 @@ public final class SystemClock implements Clock, AutoCloseable {
 
   @Override
   public Timer schedule(Duration delay, Runnable action) {
-    ScheduledFuture<?> scheduled = timers.schedule(() -> fire(action), delay.toNanos(), TimeUnit.NANOSECONDS);
+    ScheduledFuture<?> scheduled =
+        timers.schedule(() -> fire(action), delay.toNanos(), TimeUnit.NANOSECONDS);
     return () -> {
       var _ = scheduled.cancel(false);
     };

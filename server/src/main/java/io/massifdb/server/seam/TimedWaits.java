@@ -32,7 +32,8 @@ final class TimedWaits implements AutoCloseable {
   private volatile boolean closed;
 
   TimedWaits(NodeFailure failure) {
-    watcher = Thread.ofPlatform().daemon().name("timed-waits").unstarted(failure.guard(this::watch));
+    watcher =
+        Thread.ofPlatform().daemon().name("timed-waits").unstarted(failure.guard(this::watch));
     watcher.start();
   }
 

@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Measures a feed over a large table on three nodes; {@code -Dmassif.rows} sets its size. */
-@EnabledIfSystemProperty(named = "massif.long", matches = "true")
+@Tag("long")
+@Tag("streams")
 @Timeout(1_200)
 class ChangeFeedAtSizeTest {
   private static final int ROWS = Integer.getInteger("massif.rows", 1_000_000);

@@ -11,9 +11,9 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,7 +57,8 @@ class ConfigureZoneTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.long", matches = ".*")
+  @Tag("long")
+  @Tag("zones")
   void rangesFollowAndTheViewSaysWhatIsLeftToDo() throws Exception {
     run(
         sql,
@@ -102,7 +103,8 @@ class ConfigureZoneTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.long", matches = ".*")
+  @Tag("long")
+  @Tag("zones")
   void rowsLieInTheRegionOfTheirPartition() throws Exception {
     run(
         sql,

@@ -56,9 +56,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** RESTORE of databases and tables on four nodes: moments, refusals, and the job. */
@@ -351,7 +351,8 @@ class RestoreTest {
 
   /** Deriving its keys takes seconds. */
   @Test
-  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
+  @Tag("long")
+  @Tag("backup")
   void anEncryptedBackupNeedsItsPassphrase() throws SQLException {
     String secret = " WITH encryption_passphrase = 'open sesame'";
     run(
@@ -411,7 +412,8 @@ class RestoreTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
+  @Tag("long")
+  @Tag("backup")
   void theSpaceOfAnAbandonedRestoreIsGivenBack() throws Exception {
     List<Key> tables = abandonRestores();
     // The backups hold the history of all tables for their next incremental ones.

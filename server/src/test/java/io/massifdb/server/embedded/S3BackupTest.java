@@ -16,9 +16,9 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** BACKUP and RESTORE against a real S3 server; skipped without one. */
@@ -77,7 +77,8 @@ class S3BackupTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
+  @Tag("long")
+  @Tag("backup")
   void aBackupOutlastsTheDeathOfTheServer() throws Exception {
     String uri = server.uri("death");
     fill("b", 4_000);

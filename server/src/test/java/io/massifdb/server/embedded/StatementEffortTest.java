@@ -1,7 +1,5 @@
 package io.massifdb.server.embedded;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,14 +13,16 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
  * What statements cost that does not depend on the machine's speed: bytes allocated and threads put
- * to sleep, in all of three nodes and the client, which is part of both. Each test also runs the longer path that its bound on bytes guards against, and fails if the bound would admit that path.
+ * to sleep, in all of three nodes and the client, which is part of both. Each test also runs the
+ * longer path that its bound on bytes guards against, and fails if the bound would admit that path.
  */
 class StatementEffortTest {
   private static final int READS = 4_000;
@@ -30,7 +30,6 @@ class StatementEffortTest {
 
   /** The cheapest counts: background work allocates too, and the more the slower the machine. */
   private static final int WINDOWS = 20;
-
 
   private record Effort(long allocatedBytes, double sleeps) {}
 
@@ -44,8 +43,9 @@ class StatementEffortTest {
         Statement statement = connection.createStatement()) {
       statement.execute("CREATE TABLE effort (id int PRIMARY KEY, v int NOT NULL)");
       statement.execute("INSERT INTO effort VALUES (1, 1), (2, 2), (3, 3)");
-statement.execute("CREATE TABLE derived (id int PRIMARY KEY, v int, w int GENERATED ALWAYS AS (v) STORED)");
-statement.execute("INSERT INTO derived TABLE effort");
+      statement.execute(
+          "CREATE TABLE derived (id int PRIMARY KEY, v int, w int GENERATED ALWAYS AS (v) STORED)");
+      statement.execute("INSERT INTO derived TABLE effort");
     }
   }
 
@@ -76,25 +76,25 @@ statement.execute("INSERT INTO derived TABLE effort");
 
   /** The mean of one client at each node in turn. */
   private static Effort effort(String sql, int count) throws SQLException, IOException {
-      long allocated = 0;
-      long sleeps = 0;
-      for (int node = 0; node < 3; node++) {
-        try (Connection connection = connect(cluster, node)) {
-          run(connection, sql, count);
-          long fewestBytes = Long.MAX_VALUE;
-          long sleepsBefore = sleeps();
-          for (int window = 0; window < WINDOWS; window++) {
-            long bytesBefore = allocatedBytes();
-            run(connection, sql, count / WINDOWS);
-            fewestBytes = Math.min(fewestBytes, allocatedBytes() - bytesBefore);
-          }
-          allocated += fewestBytes * WINDOWS;
-          sleeps += sleeps() - sleepsBefore;
+    long allocated = 0;
+    long sleeps = 0;
+    for (int node = 0; node < 3; node++) {
+      try (Connection connection = connect(cluster, node)) {
+        run(connection, sql, count);
+        long fewestBytes = Long.MAX_VALUE;
+        long sleepsBefore = sleeps();
+        for (int window = 0; window < WINDOWS; window++) {
+          long bytesBefore = allocatedBytes();
+          run(connection, sql, count / WINDOWS);
+          fewestBytes = Math.min(fewestBytes, allocatedBytes() - bytesBefore);
         }
+        allocated += fewestBytes * WINDOWS;
+        sleeps += sleeps() - sleepsBefore;
       }
-      Effort effort = new Effort(allocated / (3L * count), sleeps / (3.0 * count));
-      System.out.printf("%s: %d bytes, %.1f sleeps%n", sql, effort.allocatedBytes, effort.sleeps);
-return effort;
+    }
+    Effort effort = new Effort(allocated / (3L * count), sleeps / (3.0 * count));
+    System.out.printf("%s: %d bytes, %.1f sleeps%n", sql, effort.allocatedBytes, effort.sleeps);
+    return effort;
   }
 
   private static Connection connect(EmbeddedCluster cluster, int node) throws SQLException {
@@ -106,7 +106,9 @@ return effort;
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < count; i++) {
         statement.setInt(1, 1 + i % 3);
-        if (!(statement.execute() ? statement.getResultSet().next() : statement.getUpdateCount() == 1)) {
+        if (!(statement.execute()
+            ? statement.getResultSet().next()
+            : statement.getUpdateCount() == 1)) {
           throw new AssertionError("the row is not there");
         }
       }

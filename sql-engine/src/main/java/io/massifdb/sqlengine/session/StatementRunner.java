@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.expression.text.IntervalParser;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.IntervalParser;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;

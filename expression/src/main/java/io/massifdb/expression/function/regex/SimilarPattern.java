@@ -1,9 +1,9 @@
 package io.massifdb.expression.function.regex;
 
-import java.util.ArrayList;
-import java.util.List;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Turns a pattern of SIMILAR TO into a regular expression: `%` and `_` as in LIKE, `| * + ? {} ()
 /// []` and escaped letters as in regular expressions, all else literal.

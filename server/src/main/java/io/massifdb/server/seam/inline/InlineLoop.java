@@ -33,7 +33,8 @@ final class InlineLoop extends ManualIoEventLoop {
     Thread thread =
         JdkThreads.virtualOn(carrier::submitLoop)
             .name("sockets")
-            .unstarted(failure.guard(() -> FastThreadLocalThread.runWithFastThreadLocal(this::takeTurns)));
+            .unstarted(
+                failure.guard(() -> FastThreadLocalThread.runWithFastThreadLocal(this::takeTurns)));
     setOwningThread(thread);
     thread.start();
     carrier.start();

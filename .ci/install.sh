@@ -1,0 +1,52 @@
+# shellcheck shell=bash
+# Installs what the checks need. .ci/run sources it, and gets the launcher of the last release in $previous.
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/massif-ci
+mkdir -p "$cache"
+
+# PostgreSQL 15 is the oracle of comparisons; its Debian package is installed when apt can do it.
+if [ ! -x /usr/lib/postgresql/15/bin/postgres ] && command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
+  (apt-get update && apt-get install -y postgresql-15) >/dev/null 2>&1 ||
+    echo "SKIPPED: comparisons with PostgreSQL 15 (package postgresql-15 cannot be installed)"
+fi
+
+# Slow links between the nodes of the chaos run, where the kernel has no netem; that run tells when it goes without.
+if ! command -v wirefilter >/dev/null && command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
+  (apt-get update && apt-get install -y iproute2 vde-switch vde-wirefilter) >/dev/null 2>&1
+fi
+
+# Prometheus checks the metrics, alert rules and dashboard; Chromium shows the console. The tests start
+# their own servers. Without the recommended packages no exporter comes along.
+if ! { command -v promtool && command -v chromium && command -v chromedriver; } >/dev/null &&
+  command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
+  # The package would start a Prometheus of its own; Debian's installers ask this file first.
+  policy=/usr/sbin/policy-rc.d
+  if [ ! -e $policy ]; then
+    printf '#!/bin/sh\nexit 101\n' >$policy && chmod 755 $policy
+  else
+    policy=
+  fi
+  had_prometheus=$(command -v prometheus)
+  (apt-get update && apt-get install -y --no-install-recommends prometheus chromium chromium-driver) >/dev/null 2>&1 ||
+    echo "SKIPPED: tests with Prometheus and Chromium (their packages cannot be installed)"
+  [ -n "$had_prometheus" ] || systemctl disable prometheus >/dev/null 2>&1
+  [ -z "$policy" ] || rm -f "$policy"
+fi
+
+# SeaweedFS is the S3 server of the tests of backups. They start it on loopback, and say so when they go without.
+if [ -z "${MASSIF_WEED:-}" ] && ! command -v weed >/dev/null && command -v micromamba >/dev/null; then
+  if [ -x "$cache/s3/bin/weed" ] ||
+    micromamba create -y -q -p "$cache/s3" --override-channels -c conda-forge seaweedfs=4.18 >/dev/null 2>&1; then
+    export MASSIF_WEED=$cache/s3/bin/weed
+  fi
+fi
+
+# The tests of upgrades start the last release, which is built from the Git history.
+release=$(<.ci/last-release)
+previous=$cache/$release/massif
+if [ ! -x "$previous" ]; then
+  sources=$(mktemp -d -p "$cache")
+  git archive "$release" | tar -x -C "$sources" && MASSIF_NO_CACHE=1 "$sources/massif" build &&
+    mv "$sources/distribution/target/massif" "$cache/$release"
+  rm -rf "$sources"
+  [ -x "$previous" ] || { echo "The last release cannot be built; a shallow clone needs git fetch --unshallow" >&2; exit 1; }
+fi

@@ -1,0 +1,145 @@
+package io.massifdb.distribution.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.cluster.version.StoreFormat;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three processes of the last release, whose launcher {@code massif.previous} names, are upgraded
+ * one at a time under pgbench. Then a node joins, and a chain of backups that the last release
+ * began is restored.
+ */
+@Tag("upgrade")
+@EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+class UpgradeIT {
+  private static final String PREVIOUS = System.getProperty("massif.previous");
+  private static final String SUMS =
+      """
+      SELECT (SELECT sum(abalance) FROM pgbench_accounts), (SELECT sum(tbalance) FROM pgbench_tellers),
+        (SELECT sum(bbalance) FROM pgbench_branches), sum(delta), count(*),
+        (SELECT count(*) FROM pgbench_accounts) FROM pgbench_history
+      """;
+
+  /** Objects whose stored forms differ between the releases, in the schema given. */
+  private static final String OBJECTS =
+      """
+      CREATE SCHEMA @;
+      CREATE TABLE @.notes (id serial PRIMARY KEY, title citext CHECK (length(title) > 0), file oid);
+      CREATE UNIQUE INDEX ON @.notes ((id * 2)) WHERE title <> 'none';
+      CREATE VIEW @.titles AS SELECT upper(title) AS title, file FROM @.notes;
+      CREATE PROCEDURE @.note(t text) LANGUAGE sql
+        BEGIN ATOMIC INSERT INTO @.notes (title, file) VALUES (t, lo_from_bytea(0, 'x')); END;
+      CREATE PUBLICATION @ FOR TABLE @.notes;
+      """;
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory;
+
+  @AutoClose private Cluster cluster;
+
+  @Test
+  void upgradeUnderLoadThenAddANodeAndRestore() throws Throwable {
+    String backups = "'" + directory.resolve("backups") + "'";
+    cluster = new Cluster(directory, Map.of(), "--insecure");
+    cluster.useLauncher(PREVIOUS);
+    cluster.found();
+    try (Program init = pgbench(1, "-i", "-q")) {
+      init.await(Duration.ofMinutes(5)).succeeded();
+    }
+    sql(1, "massif", "CREATE EXTENSION citext;" + OBJECTS.replace("@", "by_old"));
+    cluster.query(1, "BACKUP DATABASE massif INTO " + backups);
+
+    underLoad(3, () -> restart(Program.MASSIF, 1, 2));
+    sql(1, "massif", OBJECTS.replace("@", "by_new"));
+    addNotes(1, "massif");
+    addNotes(3, "massif");
+    underLoad(
+        2,
+        () -> {
+          restart(PREVIOUS, 1);
+          addNotes(1, "massif");
+          restart(Program.MASSIF, 1, 3);
+          assertThat(cluster.massif("node", "finalize", "--rpc", cluster.rpc(1)).succeeded())
+              .startsWith("format version " + StoreFormat.CURRENT + " is active");
+          cluster.start(List.of(4));
+        });
+    addNotes(4, "massif");
+
+    String sums = sql(4, "massif", SUMS);
+    assertThat(sums).matches("(-?\\d+)\\|\\1\\|\\1\\|\\1\\|\\d+\\|100000");
+    cluster.query(4, "BACKUP DATABASE massif INTO LATEST IN " + backups);
+    cluster.query(
+        3, "RESTORE DATABASE massif FROM LATEST IN " + backups + " WITH new_db_name = 'restored'");
+    assertThat(sql(1, "restored", SUMS)).isEqualTo(sums);
+    addNotes(1, "restored");
+    String files =
+        "SELECT count(lo_get(file)) FROM (TABLE by_old.titles UNION ALL TABLE by_new.titles) t";
+    assertThat(sql(2, "restored", files)).isEqualTo("10");
+    assertThat(sql(2, "restored", "CHECK TABLE by_old.notes, by_new.notes")).isEmpty();
+    System.out.println("sums after the upgrade and in the restored database: " + sums);
+  }
+
+  private void addNotes(int node, String database) throws Exception {
+    sql(node, database, "CALL by_old.note('a'); CALL by_new.note('b')");
+  }
+
+  private void restart(String launcher, int... nodes) throws Exception {
+    cluster.useLauncher(launcher);
+    for (int node : nodes) {
+      cluster.stop(List.of(node));
+      cluster.start(List.of(node));
+      cluster.await("health", Duration.ofSeconds(90), () -> cluster.status(node, "/health") == 200);
+    }
+  }
+
+  /** pgbench does not reconnect, so it uses a node that the step leaves running. */
+  private void underLoad(int node, Executable step) throws Throwable {
+    try (Program load = pgbench(node, "-n", "-c2", "-R30", "-T900", "--max-tries=0")) {
+      awaitTransactions(node);
+      step.execute();
+      awaitTransactions(node);
+      assertThat(load.log()).doesNotContain("error", "aborted");
+      assertThat(load.isAlive()).isTrue();
+    }
+    String sessions = "SELECT count(*) FROM pg_stat_activity WHERE application_name = 'pgbench'";
+    cluster.await("pgbench has left", Duration.ofSeconds(60), () -> count(node, sessions) == 0);
+  }
+
+  private void awaitTransactions(int node) throws Exception {
+    String done = "SELECT count(*) FROM pgbench_history";
+    long wanted = count(node, done) + 20;
+    cluster.await("pgbench commits", Duration.ofSeconds(90), () -> count(node, done) >= wanted);
+  }
+
+  private long count(int node, String query) throws Exception {
+    return Long.parseLong(sql(node, "massif", query));
+  }
+
+  private Program pgbench(int node, String... options) throws Exception {
+    List<String> command = new ArrayList<>(List.of("pgbench"));
+    command.addAll(List.of(options));
+    return new Program(directory, target(node, "massif"), command);
+  }
+
+  private String sql(int node, String database, String text) throws Exception {
+    return Program.run(directory, target(node, database), "psql", "-XqAt", "-c", text).succeeded();
+  }
+
+  private Map<String, String> target(int node, String database) {
+    String port = Integer.toString(cluster.sqlPort(node));
+    return Map.of(
+        "PGHOST", Cluster.HOST, "PGPORT", port, "PGUSER", "massif", "PGDATABASE", database);
+  }
+}
