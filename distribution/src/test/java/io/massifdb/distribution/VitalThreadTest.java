@@ -67,7 +67,7 @@ class VitalThreadTest {
             .redirectOutput(log.toFile())
             .start();
     try {
-      assertThat(process.waitFor(Duration.ofSeconds(120))).as(Files.readString(log)).isTrue();
+      assertThat(process.waitFor(Duration.ofMinutes(2))).as(Files.readString(log)).isTrue();
       assertThat(process.exitValue()).isEqualTo(1);
       assertThat(Files.readString(log)).contains("filling the heap", "a node has failed");
     } finally {

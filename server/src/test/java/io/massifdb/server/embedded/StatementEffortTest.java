@@ -15,6 +15,7 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Arrays;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -26,10 +27,10 @@ import org.junit.jupiter.api.Test;
  */
 class StatementEffortTest {
   private static final int READS = 4_000;
-  private static final int WRITES = 500;
+  private static final int WRITES = 300;
 
-  /** The cheapest counts: background work allocates too, and the more the slower the machine. */
-  private static final int WINDOWS = 20;
+  /** Most short windows miss the background work, which allocates too, so their median counts. */
+  private static final int WINDOWS = 100;
 
   private record Effort(long allocatedBytes, double sleeps) {}
 
@@ -81,14 +82,15 @@ class StatementEffortTest {
     for (int node = 0; node < 3; node++) {
       try (Connection connection = connect(cluster, node)) {
         run(connection, sql, count);
-        long fewestBytes = Long.MAX_VALUE;
+        long[] bytes = new long[WINDOWS];
         long sleepsBefore = sleeps();
         for (int window = 0; window < WINDOWS; window++) {
           long bytesBefore = allocatedBytes();
           run(connection, sql, count / WINDOWS);
-          fewestBytes = Math.min(fewestBytes, allocatedBytes() - bytesBefore);
+          bytes[window] = allocatedBytes() - bytesBefore;
         }
-        allocated += fewestBytes * WINDOWS;
+        Arrays.sort(bytes);
+        allocated += bytes[WINDOWS / 2] * WINDOWS;
         sleeps += sleeps() - sleepsBefore;
       }
     }
