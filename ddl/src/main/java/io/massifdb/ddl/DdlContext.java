@@ -124,6 +124,12 @@ public record DdlContext(
     }
   }
 
+  public void requireLanguage(String language) {
+    if (!rights().mayUseLanguage(language, database())) {
+      throw Rights.denied("language", language);
+    }
+  }
+
   /** The right to make something in a schema; that of temporary tables is the session's own. */
   private SchemaDescriptor creatable(SchemaDescriptor schema) {
     if (isForeignTemporary(schema)) {

@@ -165,9 +165,7 @@ public final class DdlStatements {
 
   /** What a definition leads to, with what new objects are granted from the start. */
   public static SchemaChange withDefaultGrants(SchemaChange change, DdlContext context) {
-    return change.then(
-        SchemaChange.of(
-            DefaultGrants.applied(context.catalog(), change.catalog(), context.databaseId())));
+    return change.then(SchemaChange.of(DefaultGrants.applied(context, change.catalog())));
   }
 
   public static SchemaChange grantRole(Statement.GrantRole statement, DdlContext context) {

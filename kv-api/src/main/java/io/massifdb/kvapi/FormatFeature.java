@@ -46,6 +46,9 @@ public enum FormatFeature {
 
   /// A backup schedule stores the tables that it names without their partitions.
   SCHEDULES_FOLLOW_PARTITIONS(7),
+  /// Privileges on types and languages, and those that owners have revoked from themselves.
+  REVOCABLE_DEFAULTS(7),
+
   /// Any field of a descriptor with a number from 1000 on.
   DESCRIPTOR_FIELDS_FROM_1000(7);
 

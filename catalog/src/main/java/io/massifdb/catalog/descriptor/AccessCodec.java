@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static io.massifdb.catalog.descriptor.DescriptorCodec.map;
 
 import io.massifdb.catalog.privilege.DefaultPrivileges;
+import io.massifdb.catalog.privilege.LanguagePrivileges;
 import io.massifdb.catalog.privilege.Membership;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.proto.CatalogProto.Database;
@@ -24,6 +25,15 @@ final class AccessCodec {
   static Database encode(DatabaseDescriptor database) {
     Database.Builder message = Database.newBuilder();
     InstallationCodec.encode(database.installations(), message);
+    database
+        .languages()
+        .changed()
+        .forEach((name, held) ->
+            message
+                .addLanguagesBuilder()
+                .setName(name)
+                .getUsageBuilder()
+                .addAllPrivileges(encodeGrants(held)));
     if (!database.zone().isInherited()) {
       message.setZone(ZoneCodec.encode(database.zone()));
     }
@@ -41,6 +51,10 @@ final class AccessCodec {
 
   static DatabaseDescriptor decodeDatabase(Stored stored) {
     Database database = stored.getDatabase();
+    LanguagePrivileges languages = LanguagePrivileges.INITIAL;
+    for (Database.Language it : database.getLanguagesList()) {
+      languages = languages.with(it.getName(), decodeGrants(it.getUsage().getPrivilegesList()));
+    }
     return new DatabaseDescriptor(
         stored.getId(),
         stored.getName(),
@@ -53,7 +67,8 @@ final class AccessCodec {
         new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()),
         map(database.getPublicationsList(), ReplicationCodec::decode),
         InstallationCodec.decode(database),
-        ZoneCodec.decode(database.getZone()));
+        ZoneCodec.decode(database.getZone()),
+        languages);
   }
 
   private static Database.Defaults encodeDefaults(DefaultPrivileges defaults) {
@@ -180,6 +195,7 @@ final class AccessCodec {
                 .setName(it.name())
                 .setColumnId(it.columnId())
                 .setGrantable(it.grantable())
+                .setRevokedFromOwner(it.roleId() == Privilege.REVOKED_FROM_OWNER)
                 .setGrantorId(it.grantorId())
                 .build());
   }

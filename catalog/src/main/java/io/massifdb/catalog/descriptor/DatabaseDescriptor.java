@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
+import io.massifdb.catalog.privilege.LanguagePrivileges;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.zone.ZoneConfiguration;
 import io.massifdb.expression.type.UserCasts;
@@ -29,7 +30,8 @@ public record DatabaseDescriptor(
     DatabaseLimits limits,
     List<Publication> publications,
     Installations installations,
-    ZoneConfiguration zone)
+    ZoneConfiguration zone,
+    LanguagePrivileges languages)
     implements Descriptor {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
@@ -56,7 +58,8 @@ public record DatabaseDescriptor(
         DatabaseLimits.NONE,
         List.of(),
         Installations.NONE,
-        ZoneConfiguration.INHERITED);
+        ZoneConfiguration.INHERITED,
+        LanguagePrivileges.INITIAL);
   }
 
   public DatabaseDescriptor withOwner(String newOwner) {
@@ -115,6 +118,13 @@ public record DatabaseDescriptor(
     });
   }
 
+  public DatabaseDescriptor withLanguages(LanguagePrivileges newLanguages) {
+    return edit(copy -> {
+      copy.version = version + 1;
+      copy.languages = newLanguages;
+    });
+  }
+
   public DatabaseDescriptor withInstallations(Installations newInstallations) {
     return edit(copy -> {
       copy.version = version + 1;
@@ -153,6 +163,7 @@ public record DatabaseDescriptor(
     List<Publication> publications;
     Installations installations;
     ZoneConfiguration zone;
+    LanguagePrivileges languages;
 
     Builder(DatabaseDescriptor from) {
       id = from.id;
@@ -167,6 +178,7 @@ public record DatabaseDescriptor(
       publications = from.publications;
       installations = from.installations;
       zone = from.zone;
+      languages = from.languages;
     }
 
     DatabaseDescriptor build() {
@@ -182,7 +194,8 @@ public record DatabaseDescriptor(
           limits,
           publications,
           installations,
-          zone);
+          zone,
+          languages);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
+import io.massifdb.catalog.privilege.LanguagePrivileges;
 import io.massifdb.catalog.privilege.Membership;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.zone.ZoneConfiguration;
@@ -81,7 +82,8 @@ final class LegacyDescriptors {
         LegacyLoginAttributes.limits(stored),
         List.of(),
         Installations.NONE,
-        ZoneConfiguration.INHERITED);
+        ZoneConfiguration.INHERITED,
+        LanguagePrivileges.INITIAL);
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {

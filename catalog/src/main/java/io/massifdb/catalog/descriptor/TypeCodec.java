@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static io.massifdb.catalog.descriptor.DescriptorCodec.map;
 
 import com.google.protobuf.ByteString;
+import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.proto.CatalogProto.Collator;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
 import io.massifdb.catalog.proto.CatalogProto.Type;
@@ -23,7 +24,11 @@ final class TypeCodec {
   private TypeCodec() {}
 
   static TypeDefinition encode(TypeDescriptor type) {
-    return TypeDefinition.newBuilder()
+    TypeDefinition.Builder message = TypeDefinition.newBuilder();
+    if (!type.privileges().equals(Privilege.USAGE_FOR_ALL)) {
+      message.getUsageBuilder().addAllPrivileges(AccessCodec.encodeGrants(type.privileges()));
+    }
+    return message
         .setDatabaseId(type.databaseId())
         .setSchemaId(type.schemaId())
         .setOwner(type.owner())
@@ -40,7 +45,10 @@ final class TypeCodec {
         stored.getName(),
         decodeType(type.getType()),
         stored.getVersion(),
-        type.getOwner());
+        type.getOwner(),
+        type.hasUsage()
+            ? AccessCodec.decodeGrants(type.getUsage().getPrivilegesList())
+            : Privilege.USAGE_FOR_ALL);
   }
 
   static Type encodeType(SqlType type) {

@@ -2,8 +2,10 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
+import java.util.List;
 
 /// A type that a user defined: an enum, a domain or a composite type. It shares the name space of
 /// relations, as it does in PostgreSQL, where each table has a type of its name.
@@ -15,15 +17,39 @@ import io.massifdb.expression.type.SqlType;
 /// @param id the `pg_type` oid
 /// @param type of the type itself
 public record TypeDescriptor(
-    long id, long databaseId, long schemaId, String name, SqlType type, long version, String owner)
+    long id,
+    long databaseId,
+    long schemaId,
+    String name,
+    SqlType type,
+    long version,
+    String owner,
+    List<Privilege> privileges)
     implements Relation {
 
   public TypeDescriptor {
     requireNonNull(name);
     requireNonNull(owner);
+    privileges = List.copyOf(privileges);
     if (type.catalogOid() != id) {
       throw new IllegalArgumentException("a type of another: " + name);
     }
+  }
+
+  /// A type that everybody may use.
+  public TypeDescriptor(
+      long id,
+      long databaseId,
+      long schemaId,
+      String name,
+      SqlType type,
+      long version,
+      String owner) {
+    this(id, databaseId, schemaId, name, type, version, owner, Privilege.USAGE_FOR_ALL);
+  }
+
+  public TypeDescriptor withPrivileges(List<Privilege> changed) {
+    return new TypeDescriptor(id, databaseId, schemaId, name, type, version + 1, owner, changed);
   }
 
   public boolean isDomain() {
@@ -37,12 +63,13 @@ public record TypeDescriptor(
   }
 
   public TypeDescriptor with(String newName, long newSchemaId, SqlType newType, String newOwner) {
-    return new TypeDescriptor(id, databaseId, newSchemaId, newName, newType, version + 1, newOwner);
+    return new TypeDescriptor(
+        id, databaseId, newSchemaId, newName, newType, version + 1, newOwner, privileges);
   }
 
   @Override
   public TypeDescriptor withVersion(long newVersion) {
-    return new TypeDescriptor(id, databaseId, schemaId, name, type, newVersion, owner);
+    return new TypeDescriptor(id, databaseId, schemaId, name, type, newVersion, owner, privileges);
   }
 
   public TypeDescriptor withType(SqlType newType) {

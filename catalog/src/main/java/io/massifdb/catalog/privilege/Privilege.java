@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 
 /// Something that a role may do with an object.
 ///
@@ -14,6 +15,13 @@ import java.util.List;
 /// @param grantorId the role that granted it
 public record Privilege(long roleId, String name, int columnId, boolean grantable, long grantorId) {
   public static final long PUBLIC = 0;
+
+  /// In the place of a role: the entry grants nothing, but says that the object's owner has given
+  /// the privilege up. It passes to the next owner, as in PostgreSQL.
+  public static final long REVOKED_FROM_OWNER = -1;
+
+  /// What everybody may do with a type or a language unless it is taken away.
+  public static final List<Privilege> USAGE_FOR_ALL = List.of(ofEverybody("usage"));
 
   /// What everybody may do with a database unless it is taken away.
   public static final List<Privilege> OF_DATABASES =
@@ -35,11 +43,35 @@ public record Privilege(long roleId, String name, int columnId, boolean grantabl
     return new Privilege(PUBLIC, name, false);
   }
 
+  public static Privilege revokedFromOwner(String name) {
+    return new Privilege(REVOKED_FROM_OWNER, name, false);
+  }
+
+  /// Whether the owner still has the privilege that ownership gives.
+  public static boolean ownerHas(String name, List<Privilege> held) {
+    return held.isEmpty() || !held.contains(revokedFromOwner(name));
+  }
+
+  /// The entries that give something to a role.
+  public static List<Privilege> grants(List<Privilege> held) {
+    return held.stream().filter(it -> it.roleId != REVOKED_FROM_OWNER).toList();
+  }
+
   private boolean isAbout(Privilege other) {
     return roleId == other.roleId
         && columnId == other.columnId
         && grantorId == other.grantorId
         && name.equals(other.name);
+  }
+
+  /// After a restore has given the roles other ids.
+  public Privilege renumbered(LongUnaryOperator ids) {
+    return new Privilege(
+        roleId > 0 ? ids.applyAsLong(roleId) : roleId,
+        name,
+        columnId,
+        grantable,
+        grantorId > 0 ? ids.applyAsLong(grantorId) : grantorId);
   }
 
   Privilege withGrantable(boolean option) {

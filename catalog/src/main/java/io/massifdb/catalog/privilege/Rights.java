@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayDeque;
@@ -203,7 +204,8 @@ public final class Rights {
 
   /// Whether the user has a privilege on a whole object.
   public boolean may(String privilege, String owner, List<Privilege> held) {
-    return owns(owner)
+    return unrestricted
+        || (owns(owner) && Privilege.ownerHas(privilege, held))
         || held.stream()
             .anyMatch(it ->
                 it.columnId() == 0
@@ -270,6 +272,18 @@ public final class Rights {
   public boolean may(String privilege, RoutineDescriptor routine) {
     RoutineDescriptor now = governing(routine);
     return isOpen(routine) && may(privilege, now.owner(), now.privileges());
+  }
+
+  /// Whether the user may name the type in a definition.
+  public boolean mayUse(TypeDescriptor type) {
+    return may("usage", type.owner(), type.privileges());
+  }
+
+  /// Whether the user may define routines and run DO blocks in the language.
+  public boolean mayUseLanguage(String language, DatabaseDescriptor database) {
+    return unrestricted
+        || database.languages().of(language).stream()
+            .anyMatch(it -> inherited.contains(it.roleId()));
   }
 
   public boolean may(String privilege, SchemaDescriptor schema) {

@@ -2,6 +2,7 @@ package io.massifdb.catalog.routine;
 
 import io.massifdb.catalog.dependency.StoredText;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What a routine does.
@@ -19,6 +20,9 @@ public record RoutineBody(
     List<Long> references,
     @Nullable AggregateParts aggregate) {
   public static final String SQL = "sql";
+
+  /// The languages in which users write routines.
+  public static final Set<String> LANGUAGES = Set.of(SQL, "plpgsql");
 
   /// How the body was given. The last two are the standard's.
   public enum Form {

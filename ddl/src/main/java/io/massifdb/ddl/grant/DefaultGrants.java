@@ -12,6 +12,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.DefaultPrivileges.Kind;
 import io.massifdb.catalog.privilege.Privilege;
@@ -27,10 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * ALTER DEFAULT PRIVILEGES, and what it means for new objects. Those on types are kept and shown;
- * everybody may use them all the same, as with GRANT.
- */
+/** ALTER DEFAULT PRIVILEGES, and what it means for new objects. */
 public final class DefaultGrants {
   private DefaultGrants() {}
 
@@ -65,7 +63,7 @@ public final class DefaultGrants {
       }
     }
     CatalogSnapshot changed = context.catalog().with(database.withDefaultPrivileges(all));
-    return kind == Kind.TYPE && statement.grant().revoke()
+    return kind == Kind.TYPE && statement.grant().revoke() && !Grants.areDefaultsRevocable(context)
         ? UnenforcedGrants.warning("types", context.with(changed))
         : SchemaChange.of(changed);
   }
@@ -92,7 +90,9 @@ public final class DefaultGrants {
                     DefaultPrivileges.initial(kind, schemaId)));
     result.remove(before);
     List<Privilege> privileges =
-        new ArrayList<>(Grants.changed(grant, kind.names(), owner, before.privileges(), context));
+        new ArrayList<>(
+            Grants.changed(
+                grant, kind.names(), owner, schemaId == 0, before.privileges(), context));
     privileges.sort(Comparator.comparingLong(Privilege::roleId));
     DefaultPrivileges after = before.withPrivileges(privileges);
     if (!after.isInitial()) {
@@ -102,8 +102,9 @@ public final class DefaultGrants {
   }
 
   /** The catalog after a definition, with what its new objects are granted from the start. */
-  public static CatalogSnapshot applied(
-      CatalogSnapshot before, CatalogSnapshot after, long databaseId) {
+  public static CatalogSnapshot applied(DdlContext context, CatalogSnapshot after) {
+    CatalogSnapshot before = context.catalog();
+    long databaseId = context.databaseId();
     DatabaseDescriptor database = after.database(databaseId).orElse(null);
     if (database == null || database.defaultPrivileges().isEmpty()) {
       return after;
@@ -125,6 +126,13 @@ public final class DefaultGrants {
       if (owner.isPresent() && relation instanceof RoutineDescriptor routine) {
         List<Privilege> granted = granted(database, owner.get(), routine.schemaId(), Kind.FUNCTION);
         result = result.with(routine.withPrivileges(granted));
+      }
+      if (owner.isPresent()
+          && relation instanceof TypeDescriptor type
+          && Grants.areDefaultsRevocable(context)) {
+        result =
+            result.with(
+                type.withPrivileges(granted(database, owner.get(), type.schemaId(), Kind.TYPE)));
       }
       if (owner.isPresent() && relation instanceof SequenceDescriptor sequence) {
         result =
@@ -153,14 +161,13 @@ public final class DefaultGrants {
     return result;
   }
 
-  /** What holds everywhere and what holds in the schema; the owner has everything anyway. */
+  /** What holds everywhere and what holds in the schema; the owner needs no grant. */
   private static List<Privilege> granted(
       DatabaseDescriptor database, RoleDescriptor owner, long schemaId, Kind kind) {
     boolean replaced =
         database.defaultPrivileges().stream()
             .anyMatch(it -> it.roleId() == owner.id() && it.schemaId() == 0 && it.kind() == kind);
-    List<Privilege> granted =
-        kind == Kind.FUNCTION && !replaced ? RoutineDescriptor.OF_EVERYBODY : List.of();
+    List<Privilege> granted = replaced ? List.of() : kind.usual();
     for (long place : schemaId == 0 ? new long[] {0} : new long[] {0, schemaId}) {
       for (DefaultPrivileges defaults : database.defaultPrivileges()) {
         boolean meant =
@@ -170,6 +177,9 @@ public final class DefaultGrants {
         for (Privilege privilege : meant ? defaults.privileges() : List.<Privilege>of()) {
           if (privilege.roleId() != owner.id()) {
             granted = Privilege.with(granted, privilege);
+          } else if (place != 0) {
+            granted =
+                Privilege.without(granted, Privilege.revokedFromOwner(privilege.name()), false);
           }
         }
       }

@@ -9,7 +9,10 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.LanguagePrivileges;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.GrantAuthority;
 import io.massifdb.ddl.GrantAuthority.Permit;
@@ -19,6 +22,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.GrantedPrivilege;
 import java.util.ArrayList;
@@ -29,7 +33,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 
 /**
  * GRANT and REVOKE on objects. What an owner or a superuser grants counts as granted by the owner,
- * whoever that is then. {@link UnenforcedGrants} handles built-in functions, types and the like.
+ * whoever that is then. {@link UnenforcedGrants} handles the objects that have no privileges.
  */
 public final class Grants {
   private static final List<String> OF_TABLES =
@@ -77,17 +81,22 @@ public final class Grants {
    * A list of default privileges after the statement, which acts for their owner.
    *
    * @param known the privileges that there are on such an object
+   * @param everywhere false for those of one schema, which only add to what the owner has
    */
   static List<Privilege> changed(
       Statement.Grant statement,
       List<String> known,
       String owner,
+      boolean everywhere,
       List<Privilege> held,
       DdlContext context) {
     Grants grants = new Grants(statement, context, (_, wanted) -> Permit.ofOwner(wanted));
     grants.requireRecognized();
     return grants
-        .held(new Held(statement.objectKind(), owner, owner, held), grants.wanted(known, null))
+        .held(
+            new Held(
+                statement.objectKind(), owner, owner, everywhere ? owner : "", held, List.of()),
+            grants.wanted(known, null))
         .privileges();
   }
 
@@ -148,8 +157,49 @@ public final class Grants {
               catalog);
       case "all functions", "all procedures", "all routines" -> routines(name, catalog);
       case "all tables", "all sequences" -> everything(name, catalog);
+      case "type", "domain" -> type(name, context.with(catalog));
+      case "language" -> language(name, context.with(catalog));
       default -> UnenforcedGrants.apply(statement, name, context.with(catalog));
     };
+  }
+
+  /** Whether the cluster can store that somebody lacks a privilege which comes without a grant. */
+  static boolean areDefaultsRevocable(DdlContext context) {
+    return context.values().isActive(FormatFeature.REVOCABLE_DEFAULTS);
+  }
+
+  private SchemaChange type(SqlIdentifier name, DdlContext now) {
+    TypeDescriptor type = now.findType(name).orElse(null);
+    if (type == null || !areDefaultsRevocable(now)) {
+      return UnenforcedGrants.apply(statement, name, now);
+    }
+    if (statement.objectKind().equals("domain") && !type.isDomain()) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a domain");
+    }
+    Held held =
+        held(
+            new Held("type", type.name(), type.owner(), type.privileges()),
+            wanted(List.of("usage"), null));
+    return held.change(now.catalog().with(type.withPrivileges(held.privileges())));
+  }
+
+  private SchemaChange language(SqlIdentifier name, DdlContext now) {
+    String language = last(name);
+    if (!RoutineBody.LANGUAGES.contains(language) || !areDefaultsRevocable(now)) {
+      return UnenforcedGrants.apply(statement, name, now);
+    }
+    DatabaseDescriptor database = now.database();
+    Held held =
+        held(
+            new Held(
+                "language",
+                language,
+                LanguagePrivileges.owner(now.catalog()),
+                database.languages().of(language)),
+            wanted(List.of("usage"), null));
+    return held.change(
+        now.catalog()
+            .with(database.withLanguages(database.languages().with(language, held.privileges()))));
   }
 
   private SchemaChange everything(SqlIdentifier schemaName, CatalogSnapshot catalog) {
@@ -218,7 +268,13 @@ public final class Grants {
   private SchemaChange schema(SchemaDescriptor schema, CatalogSnapshot catalog) {
     Held held =
         held(
-            new Held("schema", schema.name(), context.rights().owner(schema), schema.privileges()),
+            new Held(
+                "schema",
+                schema.name(),
+                context.rights().owner(schema),
+                schema.owner(),
+                schema.privileges(),
+                List.of()),
             wanted(OF_SCHEMAS, null));
     return held.change(catalog.with(schema.withPrivileges(held.privileges())));
   }
@@ -231,19 +287,26 @@ public final class Grants {
     return held.change(catalog.with(database.withPrivileges(held.privileges())));
   }
 
-  /** An object's privileges, as they are or as they become. */
+  /**
+   * An object's privileges, as they are or as they become.
+   *
+   * @param owner who may grant them
+   * @param holder who has them without a grant; differs from the owner where that is {@code
+   *     pg_database_owner}
+   */
   private record Held(
       String kind,
       String name,
       String owner,
+      String holder,
       List<Privilege> privileges,
       List<SchemaChange.Notice> notices) {
     Held(String kind, String name, String owner, List<Privilege> privileges) {
-      this(kind, name, owner, privileges, List.of());
+      this(kind, name, owner, owner, privileges, List.of());
     }
 
     Held with(List<Privilege> changed, List<SchemaChange.Notice> said) {
-      return new Held(kind, name, owner, changed, said);
+      return new Held(kind, name, owner, holder, changed, said);
     }
 
     SchemaChange change(CatalogSnapshot catalog) {
@@ -312,7 +375,32 @@ public final class Grants {
         throw new SqlException(
             SqlState.INVALID_GRANT_OPERATION, "grant options can only be granted to roles");
       }
+      boolean ofOwner =
+          !statement.optionOnly()
+              && permit.grantorId() == Privilege.PUBLIC
+              && context
+                  .catalog()
+                  .role(before.holder())
+                  .filter(it -> it.id() == roleId)
+                  .isPresent();
+      boolean revocable = ofOwner && areDefaultsRevocable(context);
+      if (ofOwner && statement.revoke() && !revocable) {
+        notices.add(
+            new SchemaChange.Notice(
+                "01006",
+                "the owner of \""
+                    + before.name()
+                    + "\" keeps all privileges until the upgrade is finalized"));
+      }
       for (Wanted each : allowed) {
+        if (revocable && each.columnId() == 0) {
+          Privilege lack = Privilege.revokedFromOwner(each.name());
+          if (!statement.revoke()) {
+            privileges = Privilege.without(privileges, lack, false);
+            continue;
+          }
+          privileges = Privilege.with(privileges, lack);
+        }
         Privilege privilege =
             new Privilege(
                 roleId, each.name(), each.columnId(), statement.withOption(), permit.grantorId());

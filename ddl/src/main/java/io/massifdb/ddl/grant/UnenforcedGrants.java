@@ -13,10 +13,10 @@ import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /**
- * GRANT and REVOKE on objects that have no privileges here: built-in functions, types, languages
- * and tablespaces. Every role may use them. Revoking a built-in function from PUBLIC is refused,
- * because the function would stay callable. The rest guards no data and gives a warning, so that
- * dumps can be restored.
+ * GRANT and REVOKE on objects that have no privileges here: built-in functions and types, the row
+ * types of tables, and tablespaces; until an upgrade is finalized, all types and languages. Every
+ * role may use them. Revoking such a function or type from PUBLIC is refused, because it would stay
+ * usable. The rest gives a warning, so that dumps can be restored.
  */
 final class UnenforcedGrants {
   private UnenforcedGrants() {}
@@ -44,7 +44,12 @@ final class UnenforcedGrants {
               SqlState.UNDEFINED_OBJECT,
               "type \"" + String.join(".", name.names) + "\" does not exist");
         }
-        yield warning("types", context);
+        if (revokesFromAll(statement) && Grants.areDefaultsRevocable(context)) {
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "revoking USAGE on a built-in type or on the row type of a table is not supported");
+        }
+        yield warning("such types", context);
       }
       case "language" -> {
         requirePrivilege(statement, "usage", kind);
@@ -73,9 +78,7 @@ final class UnenforcedGrants {
   }
 
   private static SchemaChange builtInFunctions(Statement.Grant statement, DdlContext context) {
-    if (statement.revoke()
-        && !statement.optionOnly()
-        && statement.grantees().stream().anyMatch(UnenforcedGrants::isPublic)) {
+    if (revokesFromAll(statement)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "revoking EXECUTE on a built-in function is not supported",
@@ -90,6 +93,12 @@ final class UnenforcedGrants {
         context.catalog(),
         "01000",
         "privileges on " + objects + " have no effect: every role may use them");
+  }
+
+  private static boolean revokesFromAll(Statement.Grant statement) {
+    return statement.revoke()
+        && !statement.optionOnly()
+        && statement.grantees().stream().anyMatch(UnenforcedGrants::isPublic);
   }
 
   private static boolean isPublic(SqlIdentifier grantee) {

@@ -45,6 +45,7 @@ final class KnownRoles {
               .withInstallations(it.installations().withOwners(this::owner))
               .withPublications(
                   Each.map(it.publications(), each -> each.withOwner(owner(each.owner()))))
+              .withLanguages(it.languages().map(this::grants))
               .withDefaultPrivileges(
                   it.defaultPrivileges().stream()
                       .filter(defaults -> isKnown(defaults.roleId()))
@@ -62,7 +63,9 @@ final class KnownRoles {
           it.withOwner(owner(it.owner())).withPrivileges(grants(it.privileges()));
       case RoutineDescriptor it ->
           it.withOwner(owner(it.owner())).withPrivileges(grants(it.privileges()));
-      case TypeDescriptor it -> it.with(it.name(), it.schemaId(), it.type(), owner(it.owner()));
+      case TypeDescriptor it ->
+          it.with(it.name(), it.schemaId(), it.type(), owner(it.owner()))
+              .withPrivileges(grants(it.privileges()));
       case RoleDescriptor _, ClusterDescriptor _ -> descriptor;
     };
   }
@@ -92,6 +95,7 @@ final class KnownRoles {
 
   private boolean isKnown(long roleId) {
     if (roleId == Privilege.PUBLIC
+        || roleId == Privilege.REVOKED_FROM_OWNER
         || (ids.exists(roleId) && target.role(ids.id(roleId)).isPresent())) {
       return true;
     }

@@ -49,7 +49,8 @@ final class Renumbering {
           type.name(),
           definition(type.type()),
           type.version(),
-          type.owner());
+          type.owner(),
+          Each.map(type.privileges(), it -> it.renumbered(ids)));
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
     if (renumbered instanceof RoutineDescriptor routine) {

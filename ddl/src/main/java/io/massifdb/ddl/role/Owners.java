@@ -122,6 +122,9 @@ public final class Owners {
       if (mentions(rest.privileges(), role)) {
         rest = rest.withPrivileges(without(rest.privileges(), role));
       }
+      if (mentions(rest.languages().all(), role)) {
+        rest = rest.withLanguages(rest.languages().map(held -> without(held, role)));
+      }
       if (!rest.equals(database)) {
         result = result.with(rest);
       }
@@ -140,6 +143,9 @@ public final class Owners {
                 table
                     .withProperties(table.properties().withPrivileges(rest))
                     .withVersion(table.version() + 1));
+      }
+      if (relation instanceof TypeDescriptor type && mentions(type.privileges(), role)) {
+        result = result.with(type.withPrivileges(without(type.privileges(), role)));
       }
       if (relation instanceof RoutineDescriptor routine && mentions(routine.privileges(), role)) {
         result = result.with(routine.withPrivileges(without(routine.privileges(), role)));
@@ -172,6 +178,7 @@ public final class Owners {
                     it.owner().equals(name)
                         || mentions(it.privileges(), role)
                         || DefaultGrants.mentions(it, role)
+                        || mentions(it.languages().all(), role)
                         || it.installations().searchObjects().stream()
                             .anyMatch(each -> each.owner().equals(name))
                         || it.publications().stream().anyMatch(each -> each.owner().equals(name)))
@@ -197,7 +204,7 @@ public final class Owners {
       case TableDescriptor table -> table.properties().privileges();
       case SequenceDescriptor sequence -> sequence.privileges();
       case RoutineDescriptor routine -> routine.privileges();
-      case TypeDescriptor _ -> List.of();
+      case TypeDescriptor type -> type.privileges();
     };
   }
 

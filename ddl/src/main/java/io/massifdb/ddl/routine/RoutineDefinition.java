@@ -32,7 +32,6 @@ import java.util.Set;
 /// CREATE [OR REPLACE] FUNCTION and PROCEDURE. The session checks the body afterwards.
 final class RoutineDefinition {
   private static final int PARAMETERS_MAX = 100;
-  private static final Set<String> LANGUAGES = Set.of(RoutineBody.SQL, "plpgsql");
 
   private RoutineDefinition() {}
 
@@ -41,13 +40,14 @@ final class RoutineDefinition {
     DdlContext context = given.forCreating(create.name(), false);
     SchemaDescriptor schema = context.targetSchema(create.name());
     RoutineBody body = create.body();
-    if (!LANGUAGES.contains(body.language())) {
+    if (!RoutineBody.LANGUAGES.contains(body.language())) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "routines in language \"" + body.language() + "\" are not supported",
           null,
           "Write the routine in sql or plpgsql.");
     }
+    context.requireLanguage(body.language());
     Kind kind = Kind.valueOf(create.word().name());
     List<RoutineParameter> parameters = Signatures.parameters(create.parameters(), context);
     check(parameters, kind);

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.Names;
@@ -36,6 +37,11 @@ public final class Domains {
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
     SqlType given = context.resolve(create.base());
+    // The descriptor of a domain over a domain keeps only the type below both.
+    if (context.catalog().relation(given.catalogOid()).orElse(null) instanceof TypeDescriptor below
+        && !context.rights().mayUse(below)) {
+      throw Rights.denied("type", below.name());
+    }
     if (given.kind() == TypeKind.RECORD && given.row() == null) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "a domain over " + given + " is not supported");

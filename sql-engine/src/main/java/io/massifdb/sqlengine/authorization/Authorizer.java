@@ -155,7 +155,6 @@ public final class Authorizer {
           Statement.Copy _,
           Statement.Explain _,
           Statement.Call _,
-          Statement.Do _,
           Statement.Execute _,
           Statement.DeclareCursor _ ->
           Fixed.PRIVILEGES_OF_PLAN;
@@ -190,6 +189,7 @@ public final class Authorizer {
           new Requires(role -> role.superuser("do " + job.command()));
       case Statement.ClusterSettingStatement _ ->
           new Requires(role -> role.superuser("show or change cluster settings"));
+      case Statement.Do block -> new Requires(role -> role.useLanguage(block.language()));
       case Statement.LockTable lock -> new Requires(role -> role.lock(lock));
       case Statement.Truncate truncate -> new Requires(role -> role.truncate(truncate));
       case Statement.CreateTable create ->

@@ -8,7 +8,11 @@ import io.massifdb.sqlfrontend.tree.TypeChange;
 /** A cast belongs to the owners of its two types. Built-in types belong to superusers. */
 record CastOwnership(DdlContext context) {
   void create(TypeChange.CreateCast create) {
-    ownEither(context.resolve(create.source()), context.resolve(create.target()));
+    SqlType source = context.resolve(create.source());
+    SqlType target = context.resolve(create.target());
+    ownEither(source, target);
+    TypeUsage.require(source, context);
+    TypeUsage.require(target, context);
   }
 
   /** A cast that does not exist passes, so that the statement can report it or honor IF EXISTS. */

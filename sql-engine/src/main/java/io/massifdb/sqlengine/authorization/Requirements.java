@@ -97,6 +97,10 @@ final class Requirements {
     context.findRelation(table).ifPresent(found -> createIn(schemaOf(found), rights));
   }
 
+  void useLanguage(String language) {
+    context.requireLanguage(language);
+  }
+
   void createInDatabase() {
     context.requireOnDatabase("create");
   }

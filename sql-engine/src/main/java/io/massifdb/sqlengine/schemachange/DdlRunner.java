@@ -20,6 +20,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.authorization.OwnerWork;
+import io.massifdb.sqlengine.authorization.TypeUsage;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.largeobject.LargeObjectOwners;
 import io.massifdb.sqlengine.prepared.Arguments;
@@ -126,6 +127,7 @@ public final class DdlRunner {
         DdlStatements.withDefaultGrants(
             Definitions.settled(dispatcher.change(statement, arguments, context), context),
             context);
+    TypeUsage.requireForNewUses(change.catalog(), context);
     if (statement instanceof Statement.Alter alter
         && alter.actions().size() > 1
         && RowRewrite.hasCompany(change)) {

@@ -28,7 +28,7 @@ public final class AclItems {
 
   /// What an owner has, by kind of object.
   private static final Map<String, String> OF_OWNERS =
-      Map.of("r", "arwdDxt", "s", "rwU", "n", "UC", "d", "CTc", "f", "X", "T", "U");
+      Map.of("r", "arwdDxt", "s", "rwU", "n", "UC", "d", "CTc", "f", "X", "T", "U", "l", "U");
 
   private AclItems() {}
 
@@ -114,7 +114,8 @@ public final class AclItems {
       String kind, String owner, List<Privilege> held, int columnId, DatabaseView database) {
     String ownerName = Quoting.identifier(owner);
     Map<String, String> letters = new LinkedHashMap<>();
-    List<Privilege> wanted = held.stream().filter(it -> it.columnId() == columnId).toList();
+    List<Privilege> wanted =
+        Privilege.grants(held).stream().filter(it -> it.columnId() == columnId).toList();
     for (Privilege privilege : wanted) {
       String grantee = privilege.roleId() == 0 ? "" : role(privilege.roleId(), database);
       String grantor =
@@ -122,9 +123,15 @@ public final class AclItems {
       letters.put(grantee + "=/" + grantor, "");
     }
     List<String> items = new ArrayList<>();
-    String full = OF_OWNERS.get(kind);
-    if (full != null) {
-      items.add(item(ownerName, full, ownerName));
+    StringBuilder own = new StringBuilder();
+    LETTERS.forEach((letter, name) -> {
+      if (OF_OWNERS.getOrDefault(kind, "").indexOf(letter) >= 0
+          && Privilege.ownerHas(name.toLowerCase(Locale.ROOT), held)) {
+        own.append(letter);
+      }
+    });
+    if (!own.isEmpty()) {
+      items.add(item(ownerName, own.toString(), ownerName));
     }
     for (String key : letters.keySet()) {
       int equals = key.lastIndexOf("=/");

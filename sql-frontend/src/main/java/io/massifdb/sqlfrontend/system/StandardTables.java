@@ -47,6 +47,7 @@ import io.massifdb.sqlfrontend.system.pgcatalog.PgEnum;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgGroup;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgIndex;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgIndexes;
+import io.massifdb.sqlfrontend.system.pgcatalog.PgLanguage;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgLargeobjectMetadata;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgMatviews;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgNamespace;
@@ -173,7 +174,7 @@ final class StandardTables {
         new FixedTable("pg_am"),
         new PgCollation(),
         new PgRange(),
-        new FixedTable("pg_language"),
+        new PgLanguage(),
         new FixedTable("pg_tablespace"));
   }
 

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -25,7 +26,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// `has_table_privilege` and its kin. System tables may be read by everybody and changed by nobody;
-/// built-in functions, types and languages may be used by everybody.
+/// built-in functions and types may be used by everybody.
 final class PrivilegeFunctions {
   private static final Set<String> PRIVILEGES =
       Set.of(
@@ -168,8 +169,20 @@ final class PrivilegeFunctions {
               .map(rights::governing)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
               .orElse(!asked.option() || rights.isUnrestricted());
+      case "has_type_privilege" ->
+          userType(oid)
+              .map(it -> may(rights, asked, it.owner(), it.privileges()))
+              .orElse(!asked.option() || rights.isUnrestricted());
       default -> !asked.option() || rights.isUnrestricted();
     };
+  }
+
+  /// An array has the privileges of its elements.
+  private Optional<TypeDescriptor> userType(long oid) {
+    return database
+        .type(oid)
+        .or(() ->
+            database.typesAndRowTypes().stream().filter(it -> it.arrayOid() == oid).findFirst());
   }
 
   private static boolean may(Rights rights, Asked asked, String owner, List<Privilege> held) {
@@ -249,6 +262,11 @@ final class PrivilegeFunctions {
               .id();
       case "has_function_privilege" ->
           Objects.requireNonNullElse(names.lookUp(TypeKind.REGPROCEDURE, name), 0L);
+      case "has_type_privilege" ->
+          Optional.ofNullable(names.lookUp(TypeKind.REGTYPE, name))
+              .orElseThrow(() ->
+                  new SqlException(
+                      SqlState.UNDEFINED_OBJECT, "type \"" + name + "\" does not exist"));
       default -> 0;
     };
   }
@@ -267,7 +285,7 @@ final class PrivilegeFunctions {
           oid == 0
               || FunctionCatalog.function(oid) != null
               || database.catalog().routine(oid).isPresent();
-      case "has_type_privilege" -> oid == 0 || TypeCatalog.byOid(oid) != null;
+      case "has_type_privilege" -> TypeCatalog.byOid(oid) != null || userType(oid).isPresent();
       default -> true;
     };
   }

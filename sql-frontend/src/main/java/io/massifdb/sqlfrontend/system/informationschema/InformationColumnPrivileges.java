@@ -4,6 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
@@ -39,7 +40,8 @@ public final class InformationColumnPrivileges extends ListedTable {
   private void fill(
       RowSet rows, DatabaseView database, TableDescriptor table, ColumnDescriptor column) {
     List<Line> lines = new ArrayList<>();
-    for (String privilege : OF_COLUMNS) {
+    for (String privilege :
+        Each.filter(OF_COLUMNS, it -> Privilege.ownerHas(it, table.properties().privileges()))) {
       add(
           rows,
           database,
@@ -49,7 +51,7 @@ public final class InformationColumnPrivileges extends ListedTable {
           new Line(table.owner(), table.owner(), privilege),
           true);
     }
-    for (Privilege privilege : table.properties().privileges()) {
+    for (Privilege privilege : Privilege.grants(table.properties().privileges())) {
       boolean about = privilege.columnId() == 0 || privilege.columnId() == column.id();
       if (about
           && OF_COLUMNS.contains(privilege.name())

@@ -4,6 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
@@ -27,10 +28,11 @@ public final class InformationTablePrivileges extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (TableDescriptor table : database.tables()) {
-      for (String privilege : ALL) {
+      for (String privilege :
+          Each.filter(ALL, it -> Privilege.ownerHas(it, table.properties().privileges()))) {
         add(rows, database, table, table.owner(), table.owner(), privilege, true);
       }
-      for (Privilege privilege : table.properties().privileges()) {
+      for (Privilege privilege : Privilege.grants(table.properties().privileges())) {
         if (privilege.columnId() == 0 && !(rolesOnly && privilege.roleId() == 0)) {
           add(
               rows,

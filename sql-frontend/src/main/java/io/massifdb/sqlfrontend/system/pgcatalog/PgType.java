@@ -3,9 +3,11 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 import io.massifdb.catalog.ArrayTypeNames;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.AclItems;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
@@ -60,6 +62,14 @@ public final class PgType extends ListedTable {
     common(row, descriptor, database);
     row.set("oid", descriptor.id())
         .set("typname", descriptor.name())
+        .set(
+            "typacl",
+            AclItems.of(
+                "T",
+                descriptor.owner(),
+                descriptor.privileges(),
+                Privilege.USAGE_FOR_ALL,
+                database))
         .set("typlen", facts.length())
         .set("typbyval", facts.byValue())
         .set("typtype", descriptor.isDomain() ? "d" : type.row() == null ? "e" : "c")

@@ -21,8 +21,10 @@ public final class InformationRoutinePrivileges extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (RoutineDescriptor routine : RoutineRows.all(database)) {
-      add(rows, database, routine, routine.owner(), routine.owner(), true);
-      for (Privilege privilege : routine.privileges()) {
+      if (Privilege.ownerHas("execute", routine.privileges())) {
+        add(rows, database, routine, routine.owner(), routine.owner(), true);
+      }
+      for (Privilege privilege : Privilege.grants(routine.privileges())) {
         add(
             rows,
             database,

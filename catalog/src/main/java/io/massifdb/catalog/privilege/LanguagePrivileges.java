@@ -1,0 +1,47 @@
+package io.massifdb.catalog.privilege;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/// Who has USAGE on the languages of a database.
+///
+/// @param changed by the name of each language on which something was granted or revoked
+public record LanguagePrivileges(Map<String, List<Privilege>> changed) {
+  public static final LanguagePrivileges INITIAL = new LanguagePrivileges(Map.of());
+
+  public LanguagePrivileges {
+    Map<String, List<Privilege>> sorted = new TreeMap<>(changed);
+    sorted.values().removeIf(Privilege.USAGE_FOR_ALL::equals);
+    changed = Collections.unmodifiableMap(sorted);
+  }
+
+  /// Languages belong to the first superuser.
+  public static String owner(CatalogSnapshot catalog) {
+    return catalog.role(RoleDescriptor.BOOTSTRAP_ID).map(RoleDescriptor::name).orElse("");
+  }
+
+  public List<Privilege> of(String language) {
+    return changed.getOrDefault(language, Privilege.USAGE_FOR_ALL);
+  }
+
+  public LanguagePrivileges with(String language, List<Privilege> privileges) {
+    Map<String, List<Privilege>> all = new TreeMap<>(changed);
+    all.put(language, privileges);
+    return new LanguagePrivileges(all);
+  }
+
+  public LanguagePrivileges map(UnaryOperator<List<Privilege>> change) {
+    Map<String, List<Privilege>> all = new TreeMap<>(changed);
+    all.replaceAll((_, held) -> change.apply(held));
+    return new LanguagePrivileges(all);
+  }
+
+  public List<Privilege> all() {
+    return changed.values().stream().flatMap(List::stream).toList();
+  }
+}

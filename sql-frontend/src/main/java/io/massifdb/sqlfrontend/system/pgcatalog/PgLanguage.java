@@ -1,0 +1,47 @@
+package io.massifdb.sqlfrontend.system.pgcatalog;
+
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.privilege.LanguagePrivileges;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.DatabaseView;
+import io.massifdb.sqlfrontend.system.FixedTable;
+import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.TypeCatalog;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_language`: the same languages in every database, with the privileges of this one.
+public final class PgLanguage extends ListedTable {
+  private final FixedTable languages = new FixedTable("pg_language");
+
+  public PgLanguage() {
+    super("pg_language");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    LanguagePrivileges privileges =
+        database
+            .catalog()
+            .database(database.context().databaseId())
+            .map(DatabaseDescriptor::languages)
+            .orElse(LanguagePrivileges.INITIAL);
+    for (List<@Nullable Object> language : languages.content()) {
+      List<@Nullable Object> row = new ArrayList<>(language);
+      List<Privilege> held =
+          privileges.of(String.valueOf(row.get(TypeCatalog.ordinal(languages, "lanname"))));
+      row.set(
+          TypeCatalog.ordinal(languages, "lanacl"),
+          AclItems.of(
+              "l",
+              LanguagePrivileges.owner(database.catalog()),
+              held,
+              Privilege.USAGE_FOR_ALL,
+              database));
+      rows.addAll(List.<List<@Nullable Object>>of(row));
+    }
+  }
+}
