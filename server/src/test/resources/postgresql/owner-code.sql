@@ -41,6 +41,11 @@ SELECT * FROM by_code;
 CREATE SEQUENCE private_numbers;
 ALTER TABLE by_code ADD n bigint DEFAULT nextval('private_numbers');
 SELECT * FROM by_code;
+ALTER TABLE by_index ADD n bigint DEFAULT nextval('private_numbers');
+ALTER TABLE by_index ALTER p TYPE smallint USING p + 0 * nextval('private_numbers');
+ALTER TABLE by_check ADD n bigint DEFAULT nextval('private_numbers');
+ALTER TABLE by_check ALTER n TYPE int USING nextval('private_numbers');
+SELECT * FROM by_check;
 -- Maintenance is restricted also for the owner.
 SET ROLE oc_tenant;
 CREATE TABLE orders (command text);

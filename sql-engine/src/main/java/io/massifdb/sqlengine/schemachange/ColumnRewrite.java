@@ -37,12 +37,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
         both = both.withColumn(column.id(), it -> it.withNullable(true));
       }
       // Expressions of indexes mean the new columns; those that read one are computed afterwards.
-      if (column.isExpression()) {
-        both =
-            both.withColumn(
-                column.id(),
-                it -> it.withDefault(null).withFilling(ColumnDescriptor.Filling.DEFAULT));
-      }
+      both = both.withColumn(column.id(), RowRewrite::keepingValues);
     }
     List<String> assignments = new ArrayList<>();
     for (SchemaChange.NewValue value : values) {
@@ -55,7 +50,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
                           .withName(name)
                           .withNullable(true)
                           .withFilling(ColumnDescriptor.Filling.DEFAULT))
-              .withColumn(value.old().id(), _ -> value.old());
+              .withColumn(value.old().id(), _ -> RowRewrite.keepingValues(value.old()));
       assignments.add(Names.quoted(name) + " = (" + value.value() + ")");
     }
     var _ =

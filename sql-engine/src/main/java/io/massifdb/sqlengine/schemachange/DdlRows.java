@@ -66,7 +66,10 @@ final class DdlRows {
         .rewrites()
         .forEach(it ->
             new RowRewrite(executor, it)
-                .run(rewriter(it.old().id(), statement, before), before, transaction.catalog()));
+                .run(
+                    rewriter(it.old().id(), /* movesKeys= */ true, statement, before),
+                    before,
+                    transaction.catalog()));
     Set<Long> updated = backfillColumns(change, statement, before);
     change.newIndexes().stream()
         .filter(index -> own.contains(index.tableId()))
@@ -150,7 +153,7 @@ final class DdlRows {
     for (long table : ColumnBackfill.tables(change)) {
       ColumnBackfill fill =
           new ColumnBackfill(executor, transaction, services.catalog()::newId, change, table);
-      boolean copied = fill.run(rewriter(table, statement, before));
+      boolean copied = fill.run(rewriter(table, /* movesKeys= */ false, statement, before));
       if (!copied) {
         updated.add(table);
       }
@@ -214,11 +217,12 @@ final class DdlRows {
 
   /// One pass computes both the DEFAULT or USING of an ALTER TABLE and the table's own expressions.
   /// It keeps the caller's rights, as in PostgreSQL, only if it can run no code of another role.
-  private RunAs rewriter(long tableId, Statement statement, CatalogSnapshot before) {
+  private RunAs rewriter(
+      long tableId, boolean movesKeys, Statement statement, CatalogSnapshot before) {
     TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
     return statement instanceof Statement.Alter
             && !StoredCode.runsInRewrite(
-                before.table(tableId).orElse(table), table, transaction.catalog())
+                before.table(tableId).orElse(table), table, movesKeys, transaction.catalog())
         ? RunAs.CALLER
         : ownerOf(tableId);
   }

@@ -13,11 +13,13 @@ import io.massifdb.expression.type.SqlType;
 final class StoredCode {
   private StoredCode() {}
 
+  /// @param movesKeys whether the primary key changes, so that all index entries are written again
   static boolean runsInRewrite(
-      TableDescriptor before, TableDescriptor after, CatalogSnapshot catalog) {
+      TableDescriptor before, TableDescriptor after, boolean movesKeys, CatalogSnapshot catalog) {
     return Each.any(after.columns(), it -> mayHaveChecks(it.type()))
         || Each.any(before.publicColumns(), it -> mayBeCast(it, after))
-        || Each.any(PartitionTree.lineage(catalog, after), StoredCode::computesByUserObject);
+        || Each.any(
+            PartitionTree.lineage(catalog, after), it -> computesByUserObject(it, movesKeys));
   }
 
   /// A domain has checks, and a composite, range or array type may hold a domain.
@@ -38,10 +40,14 @@ final class StoredCode {
   }
 
   /// These expressions are immutable, so built-in functions in them do the same for every role.
-  private static boolean computesByUserObject(TableDescriptor table) {
+  /// Existing generated columns keep their values.
+  private static boolean computesByUserObject(TableDescriptor table, boolean movesKeys) {
     return Definition.of(table).stream()
-        .filter(
-            it -> it.kind() == Definition.Kind.GENERATED || it.kind() == Definition.Kind.INDEXED)
+        .filter(it -> it.kind() == Definition.Kind.INDEXED)
+        .filter(it ->
+            movesKeys
+                || !table.column(it.number()).isVirtual()
+                || table.partitioning().keyColumnIds().contains(it.number()))
         .flatMap(it -> it.references().stream())
         .anyMatch(it -> it.objectId() != table.id());
   }
