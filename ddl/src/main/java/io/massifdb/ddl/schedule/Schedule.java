@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup that the cluster makes again and again. Only its state ever changes.
+ * A backup that the cluster makes again and again. Only its state and its owner change.
  *
  * @param command the BACKUP statement for display, without secrets
  */
@@ -38,5 +38,9 @@ public record Schedule(
 
   public Schedule with(ScheduleState next) {
     return new Schedule(id, name, owner, createdMillis, command, task, timing, next);
+  }
+
+  Schedule withOwner(String role) {
+    return new Schedule(id, name, role, createdMillis, command, task, timing, state);
   }
 }

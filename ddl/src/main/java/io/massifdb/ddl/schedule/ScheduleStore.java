@@ -72,6 +72,22 @@ public final class ScheduleStore {
         .toList();
   }
 
+  /// The schedules of a role, as a transaction of the caller sees them.
+  public static List<Schedule> ownedBy(String role, Transaction transaction) {
+    transaction.beginStatement();
+    return all(transaction).stream().filter(it -> it.owner().equals(role)).toList();
+  }
+
+  /// Gives the schedules of one role to another, in a transaction of the caller.
+  public static void reassign(String from, String to, Transaction transaction) {
+    for (Schedule schedule : ownedBy(from, transaction)) {
+      transaction.put(
+          key(schedule.id()),
+          ScheduleCodec.encode(schedule.withOwner(to)),
+          transaction.readTimestamp());
+    }
+  }
+
   /** Returns false if another schedule has the name. */
   public boolean create(Schedule schedule) {
     return transactions.write(transaction -> {

@@ -3,6 +3,7 @@ package io.massifdb.server.embedded;
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.massifdb.cluster.holds.Holds;
@@ -111,6 +112,21 @@ class BackupScheduleTest {
     run(sql, "DROP SCHEDULE a", "DROP TABLE a", "RESTORE TABLE a FROM LATEST IN 'scheduled://a'");
     assertThat(rows(sql, "SELECT id FROM a ORDER BY id")).containsExactly("1", "2");
     assertThat(holds()).isEmpty();
+  }
+
+  @Test
+  void aScheduleFollowsItsOwner() throws SQLException {
+    run(sql, "CREATE ROLE hired SUPERUSER", "SET ROLE hired");
+    create("owned", RARELY);
+    run(sql, "RESET ROLE", "ALTER ROLE hired RENAME TO leaving", "ALTER ROLE leaving NOSUPERUSER");
+    makeDue("owned");
+    await(() -> state("owned").last() != null);
+    assertThat(rows(sql, "SHOW SCHEDULES").getFirst()).contains("\"leaving\" is not a superuser");
+    assertThatThrownBy(() -> run(sql, "DROP ROLE leaving"))
+        .hasMessageContaining("owner of schedule owned");
+    run(sql, "REASSIGN OWNED BY leaving TO massif", "DROP ROLE leaving");
+    runOnce("owned");
+    assertThat(collection("owned").chains()).hasSize(1);
   }
 
   @Test

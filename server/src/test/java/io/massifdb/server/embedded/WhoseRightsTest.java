@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rights where PostgreSQL gives no answer: reads of the past, missing roles, restores, secrets.
 class WhoseRightsTest {
@@ -242,5 +244,31 @@ class WhoseRightsTest {
         List.of("pg_stat_activity", "pg_stat_statements", "massif_internal.massif_statements")) {
       assertThat(rows(user, "TABLE " + view)).isNotEmpty().noneMatch(it -> it.contains("hunter2"));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "id IN (TABLE members)",
+        "id IN (TABLE listed)",
+        "is_member(id)",
+        "id IN (SELECT * FROM teams())"
+      })
+  void aPolicyDoesNotDecideByFormerMembers(String condition) throws Exception {
+    administer(
+        "CREATE TABLE members AS SELECT 1 AS team",
+        "CREATE VIEW listed AS TABLE members",
+        "GRANT SELECT ON t, members, listed TO @",
+        "CREATE FUNCTION is_member(int) RETURNS boolean SECURITY DEFINER LANGUAGE plpgsql AS 'BEGIN"
+            + " RETURN $1 IN (TABLE members); END'",
+        "CREATE FUNCTION teams() RETURNS SETOF int STABLE LANGUAGE sql AS 'SELECT team FROM"
+            + " members'",
+        "ALTER TABLE t ENABLE ROW LEVEL SECURITY",
+        "CREATE POLICY p ON t USING (" + condition + ")");
+    String then = moment();
+    administer("UPDATE t SET v = 'new'");
+    assertThat(rows(user, "SELECT v FROM t" + then)).containsExactly("a");
+    administer("DELETE FROM members");
+    denied(user, "SELECT v FROM t" + then);
   }
 }

@@ -11,6 +11,7 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -23,6 +24,7 @@ import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.Access;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -202,6 +204,7 @@ public final class InternalExecutor {
     return roles.<T>get(
         role,
         () -> {
+          executor.requireRights(Each.filter(plan.accesses(), InternalExecutor::changesRows));
           try (ResultCursor cursor =
               stored == null
                   ? Executor.execute(plan.plan(), context)
@@ -209,5 +212,11 @@ public final class InternalExecutor {
             return reader.apply(cursor);
           }
         });
+  }
+
+  /// An action fails if the table's owner has given up the privilege that it needs.
+  private static boolean changesRows(Access access) {
+    return access instanceof Access.OnRelation it
+        && (it.privilege().equals("update") || it.privilege().equals("delete"));
   }
 }

@@ -25,6 +25,7 @@ import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.OwnerWork;
+import io.massifdb.sqlengine.authorization.PolicyInputs;
 import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.constraint.DeferredReferences;
 import io.massifdb.sqlengine.constraint.ReferentialActions;
@@ -64,6 +65,7 @@ public final class PlanExecutor {
   private final SessionPlans plans;
   private final InternalExecutor own;
   private final BulkLoads bulk;
+  private final PolicyInputs policyInputs;
   private final SessionTriggers triggers;
   private final SessionJournal journal;
   private boolean followed;
@@ -80,6 +82,7 @@ public final class PlanExecutor {
     this.plans = new SessionPlans(session, services, transaction);
     this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
     this.journal = new SessionJournal(transaction, services.settings());
+    this.policyInputs = new PolicyInputs(transaction, services.history());
     this.bulk = new BulkLoads(session, services, transaction);
     this.triggers = new SessionTriggers(session, transaction, this);
   }
@@ -149,6 +152,9 @@ public final class PlanExecutor {
       AccessCheck.requireAllRows(accesses);
     }
     AccessCheck.require(accesses, catalog, now, rights);
+    if (transaction.readsChosenPast()) {
+      policyInputs.requireUnchanged(accesses, rights);
+    }
   }
 
   public void requireWritable(PlannedStatement plan) {

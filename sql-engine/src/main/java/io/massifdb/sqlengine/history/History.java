@@ -14,6 +14,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.changes.Change;
+import io.massifdb.kvapi.changes.ChangePage;
 import io.massifdb.kvapi.changes.ChangeQuery;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
@@ -27,6 +28,8 @@ import java.util.Optional;
 public final class History {
   /** Every DDL commit writes it. */
   public static final KeySpan CATALOG_VERSION = KeySpan.of(CatalogKeys.VERSION);
+
+  private static final Duration PAGE_BUDGET = Duration.ofSeconds(10);
 
   private final NodeId self;
   private final TransactionCoordinator transactions;
@@ -84,7 +87,7 @@ public final class History {
     changes()
         .forEach(
             ChangeQuery.all(KeySpan.of(key), after, changes().now()),
-            Duration.ofSeconds(10),
+            PAGE_BUDGET,
             change -> {
               if (change.value() != null
                   && (last.isEmpty() || change.at().isAfter(last.getFirst().at()))) {
@@ -93,5 +96,15 @@ public final class History {
               }
             });
     return last.stream().findFirst();
+  }
+
+  /// Whether anything was committed in the span after a time.
+  public boolean hasChanged(KeySpan span, Timestamp after) {
+    ChangeQuery query = ChangeQuery.all(span, after, changes().now());
+    ChangePage page = changes().page(query, null, PAGE_BUDGET);
+    while (page.changes().isEmpty() && page.resume() != null) {
+      page = changes().page(query, page.resume(), PAGE_BUDGET);
+    }
+    return !page.changes().isEmpty();
   }
 }

@@ -156,6 +156,7 @@ final class ScheduleRunner {
   }
 
   private PlannedBackup plan(Schedule schedule, long now) {
+    ScheduleOwners.requireNotDemoted(schedule, services.catalog().latest());
     BackupScope scope = ScheduleTargets.current(schedule, services.catalog().latest());
     String chain = schedule.state().chain();
     if (chain != null

@@ -26,6 +26,7 @@ import io.massifdb.sqlengine.largeobject.LargeObjectOwners;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.ReplicationDdl;
 import io.massifdb.sqlengine.replication.record.DdlJournal;
+import io.massifdb.sqlengine.schedule.ScheduleOwners;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.Attempts;
@@ -148,6 +149,7 @@ public final class DdlRunner {
     change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
     new LargeObjectOwners(services, transaction).follow(statement, context, change.catalog());
+    change = ScheduleOwners.follow(statement, context, change, transaction);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
     } else if (statement instanceof Statement.Alter alter

@@ -400,6 +400,12 @@ public final class SessionTransaction {
     return past != null;
   }
 
+  /// Whether the client chose the time. A follower read lags by a few seconds that it cannot
+  /// choose.
+  public boolean readsChosenPast() {
+    return past != null && (pastClause == null || pastClause.kind() != AsOf.Kind.FOLLOWER_READ);
+  }
+
   /**
    * Runs a DDL statement, on the newest catalog if the isolation level allows it. What the
    * statement looks up in {@link #catalog} is validated at the commit.

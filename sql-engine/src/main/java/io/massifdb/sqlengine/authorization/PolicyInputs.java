@@ -1,0 +1,113 @@
+package io.massifdb.sqlengine.authorization;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.history.History;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.bind.Access;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Refuses a read of the past if a table by which a policy decides has changed since. The policy
+/// would see the old rows, and so admit a role that was taken off a list of members.
+public final class PolicyInputs {
+  private final SessionTransaction transaction;
+  private final History history;
+
+  /// Each object is checked once in a transaction, which keeps its snapshot like any other.
+  private final Set<Long> unchanged = new HashSet<>();
+
+  /// What a routine reads shows only when it runs, so then all nested statements are checked.
+  private boolean callsRoutine;
+
+  /// The query of a set-returning function may have become part of the plan itself.
+  private boolean callsSetFunction;
+
+  public PolicyInputs(SessionTransaction transaction, History history) {
+    this.transaction = transaction;
+    this.history = history;
+    transaction.onEnd(_ -> {
+      unchanged.clear();
+      callsRoutine = false;
+      callsSetFunction = false;
+    });
+  }
+
+  public void requireUnchanged(List<Access> accesses, Rights user) {
+    boolean mayServePolicy = callsRoutine && transaction.nesting().isNested();
+    Set<Long> guarded = new HashSet<>();
+    Set<Long> seen = new HashSet<>();
+    for (Access access : accesses) {
+      if (access instanceof Access.OnPolicies it && it.apply() && guarded.add(it.tableId())) {
+        TableDescriptor table =
+            user.governing(transaction.catalog().table(it.tableId()).orElseThrow());
+        for (Definition condition : Definition.of(table)) {
+          if (condition.kind() == Definition.Kind.POLICY_USING && limitsReads(condition.policy())) {
+            follow(condition, seen, user);
+          }
+        }
+      }
+    }
+    for (Access access : accesses) {
+      if (access instanceof Access.OnRelation it
+          && (mayServePolicy || (callsSetFunction && !guarded.contains(it.relationId())))) {
+        check(it.relationId(), seen, user);
+      }
+    }
+  }
+
+  private static boolean limitsReads(Policy policy) {
+    return policy.command() == Policy.Command.ALL || policy.command() == Policy.Command.SELECT;
+  }
+
+  private void follow(Definition definition, Set<Long> seen, Rights user) {
+    for (StoredText.Reference reference : definition.references()) {
+      if (reference.objectId() != definition.owner().id()) {
+        check(reference.objectId(), seen, user);
+      }
+    }
+  }
+
+  private void check(long id, Set<Long> seen, Rights user) {
+    if (unchanged.contains(id) || !seen.add(id)) {
+      return;
+    }
+    switch (transaction.catalog().relation(id).orElse(null)) {
+      case RoutineDescriptor routine -> {
+        callsRoutine = true;
+        callsSetFunction |= routine.returnsSet() && !routine.options().securityDefiner();
+      }
+      case TableDescriptor view when view.isView() -> follow(Definition.queryOf(view), seen, user);
+      case TableDescriptor table -> requireSameRows(table, user.catalog());
+      case null, default -> {}
+    }
+    unchanged.add(id);
+  }
+
+  private void requireSameRows(TableDescriptor table, CatalogSnapshot today) {
+    List<KeySpan> spans = spans(table, transaction.catalog());
+    // TRUNCATE and the removal of a partition change the spans, and write no rows.
+    if (today.table(table.id()).filter(it -> spans(it, today).equals(spans)).isEmpty()
+        || Each.any(spans, it -> history.hasChanged(it, transaction.open().readTimestamp()))) {
+      throw Authorizer.refusal("cannot apply a row-level security policy to the past")
+          .withDetail(
+              "The policy depends on table \"" + table.name() + "\", which has changed since.")
+          .withHint("Read a later time, or use a role that bypasses row-level security.");
+    }
+  }
+
+  private static List<KeySpan> spans(TableDescriptor table, CatalogSnapshot catalog) {
+    return Each.map(
+        PartitionTree.leaves(catalog, table), it -> TableLayout.of(it, "").primary().span());
+  }
+}
