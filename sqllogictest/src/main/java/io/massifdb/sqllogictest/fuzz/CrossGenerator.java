@@ -55,6 +55,9 @@ final class CrossGenerator {
       draft.add(backup + "LATEST IN " + CrossBackup.PLACE);
     }
     if (copy == Copy.SUBSCRIBER) {
+      // The subscriber would lack a table that is created later.
+      routines.config();
+      rules.audit();
       boolean viaRoot = choices.percent(50);
       draft.add(CrossSubscriber.publication(viaRoot));
       work(table -> migrations.whilePublished(table, viaRoot));

@@ -46,8 +46,7 @@ final class CrossMigrations {
       options.add(() -> rebuild(table));
     }
     if (draft.defines("scaled")) {
-      options.add(routines::replaceScaled);
-      options.add(routines::replaceScaled);
+      options.add(() -> keepingGeneratedValues(table));
     }
     if (!table.freeBounds.isEmpty()) {
       options.add(() -> tables.partition(table));
@@ -58,7 +57,7 @@ final class CrossMigrations {
       options.add(() -> changePartition(table));
     }
     if (draft.has(Feature.EXTENSIONS)) {
-      options.add(() -> "DROP EXTENSION " + tables.extension("pgcrypto") + cascade());
+      options.add(() -> "DROP EXTENSION IF EXISTS " + tables.extension("pgcrypto") + cascade());
     }
     for (String routine : List.of("tidy", "caller", "level_of", "scaled")) {
       if (draft.defines(routine) && choices.percent(20)) {
@@ -156,7 +155,7 @@ final class CrossMigrations {
     String view = choices.of(table.views);
     return switch (choices.below(4)) {
       case 0 -> "DROP VIEW " + take(table.views) + cascade();
-      case 1 -> "ALTER VIEW " + view + " SET (security_invoker = " + choices.percent(50) + ")";
+      case 1 -> "ALTER VIEW " + view + choices.any(" SET", " RESET") + " (security_invoker)";
       case 2 -> "ALTER VIEW " + view + " ALTER n SET DEFAULT 11";
       default ->
           "CREATE OR REPLACE VIEW %s AS SELECT * FROM %s WHERE %s"
@@ -192,6 +191,12 @@ final class CrossMigrations {
         : " ALTER "
             + choices.any("n", "k")
             + choices.any(" SET NOT NULL", " DROP NOT NULL", " SET DEFAULT 2", " DROP DEFAULT");
+  }
+
+  /// DDL must not compute stored values again. The function is wrong only for that long, because
+  /// no server promises which updates compute a generated column.
+  private Tree keepingGeneratedValues(CrossTable table) {
+    return Tree.node("", routines.replaceScaled(3), NEXT, choices.percent(70) ? tables.index(table) : rebuild(table), NEXT, routines.replaceScaled(2));
   }
 
   /// Two objects exchange their names. Stored definitions must stay with the objects.

@@ -56,9 +56,9 @@ final class CrossRoutines {
     return function("scaled", "(v numeric) RETURNS numeric", "IMMUTABLE", "v * 2");
   }
 
-  String replaceScaled() {
+  String replaceScaled(int factor) {
     return "CREATE OR REPLACE FUNCTION %s(v numeric) RETURNS numeric IMMUTABLE %s"
-        .formatted(scaled(), body("v * " + choices.between(3, 9)));
+        .formatted(scaled(), body("v * " + factor));
   }
 
   /// A function for indexes. While `fuzz.rebuild` is on, it refuses to run as the superuser.

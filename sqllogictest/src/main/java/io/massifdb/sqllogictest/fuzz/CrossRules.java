@@ -131,7 +131,7 @@ final class CrossRules {
     return " EXECUTE FUNCTION " + function + "()";
   }
 
-  private String audit() {
+  String audit() {
     return draft.once(
         "audit",
         "CREATE TABLE audit (source text, op text, who text, detail text)",

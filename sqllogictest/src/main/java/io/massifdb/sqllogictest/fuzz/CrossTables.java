@@ -25,10 +25,14 @@ final class CrossTables {
   private final Choices choices;
   private final CrossRoutines routines;
 
+  /// The type of `x` is the same in all tables, since they may exchange their names.
+  private final List<String> type;
+
   CrossTables(CrossDraft draft, CrossRoutines routines) {
     this.draft = draft;
     this.choices = draft.choices;
     this.routines = routines;
+    this.type = choices.of(TYPES);
   }
 
   CrossTable create() {
@@ -45,7 +49,7 @@ final class CrossTables {
       table.uniqueCode = true;
       elements.add(Tree.word("UNIQUE (code)"));
     }
-    for (int i = choices.below(3); i > 0; i--) {
+    if (choices.percent(65)) {
       elements.add(constraint(table));
     }
     draft.add(
@@ -55,6 +59,10 @@ final class CrossTables {
         Tree.option(NEXT, "ALTER TABLE " + table.name + " OWNER TO " + table.owner),
         Tree.option(NEXT, "GRANT ALL ON " + table.name + " TO " + everybody()));
     draft.tables.add(table);
+    // Within CREATE TABLE, PostgreSQL would leave out a key that repeats another.
+    if (choices.percent(35)) {
+      draft.add("ALTER TABLE " + table.name + " ADD ", constraint(table));
+    }
     while (table.freeBounds.size() > 1) {
       draft.add(partition(table));
     }
@@ -66,7 +74,7 @@ final class CrossTables {
   }
 
   private List<Tree> columns(CrossTable table) {
-    List<String> type = choices.of(TYPES);
+    
     table.literals = type.subList(1, type.size());
     if (type.getFirst().equals("mood")) {
       draft.once("mood", "CREATE TYPE mood AS ENUM ('low', 'fair', 'high')");
@@ -93,7 +101,8 @@ final class CrossTables {
                 ? Tree.option(" DEFAULT ", routines.keyOfCaller())
                 : ""));
     columns.add(Tree.word("refk int"));
-    columns.add(Tree.word("code " + choices.any("char(3)", "varchar(3)", "text")));
+    // Under "C", PostgreSQL changes the case of ASCII letters only. This column has no others.
+    columns.add(Tree.node("", "code " + choices.any("char(3)", "varchar(3)", "text"), draft.maybe(draft.has(Feature.COLLATIONS) ? 30 : 0, " COLLATE \"C\"")));
     columns.add(Tree.word("x " + type.getFirst()));
     columns.add(
         Tree.word(
@@ -127,7 +136,7 @@ final class CrossTables {
     return type
         + " COLLATE "
         + (choices.percent(70)
-            ? collation()
+            ? choices.any("\"en-x-icu\"", "\"sv-x-icu\"")
             : draft.once(
                 "folded",
                 "CREATE COLLATION folded (provider = icu, locale = 'und-u-ks-level2',"
