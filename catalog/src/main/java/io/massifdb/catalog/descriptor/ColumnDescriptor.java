@@ -2,6 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param ownedSequenceId the sequence that belongs to a serial or identity column, 0 for none
 /// @param missing what rows hold that were written before the column was added, as text of the
 ///   type; null for NULL
+/// @param codePointCollation the name, such as `C`, by which COLLATE asked for the order of code
+///   points; else empty. That is the default order here, so only catalogs and dumps need it
 public record ColumnDescriptor(
     int id,
     String name,
@@ -26,7 +29,8 @@ public record ColumnDescriptor(
     SchemaState state,
     long ownedSequenceId,
     Filling filling,
-    @Nullable String missing) {
+    @Nullable String missing,
+    String codePointCollation) {
 
   /// Who decides on the value of a new row.
   public enum Filling {
@@ -59,7 +63,7 @@ public record ColumnDescriptor(
   /// A public, visible column without default.
   public static ColumnDescriptor of(int id, String name, SqlType type, boolean nullable) {
     return new ColumnDescriptor(
-        id, name, type, nullable, null, false, SchemaState.PUBLIC, 0, Filling.DEFAULT, null);
+        id, name, type, nullable, null, false, SchemaState.PUBLIC, 0, Filling.DEFAULT, null, "");
   }
 
   public boolean isGenerated() {
@@ -85,6 +89,21 @@ public record ColumnDescriptor(
 
   public ColumnDescriptor withType(SqlType newType) {
     return edit(copy -> copy.type = newType);
+  }
+
+  /// The type with its COLLATE clause, also one that names the order of code points.
+  public SqlType declaredType() {
+    return codePointCollation.isEmpty()
+        ? type
+        : type.withCollation(Collation.named(codePointCollation));
+  }
+
+  public ColumnDescriptor withDeclaredType(SqlType declared) {
+    Collation stated = declared.statedCollation();
+    return edit(copy -> {
+      copy.type = declared.plain();
+      copy.codePointCollation = stated != null && stated.isByCodePoints() ? stated.name() : "";
+    });
   }
 
   public ColumnDescriptor withNullable(boolean newNullable) {
@@ -132,6 +151,7 @@ public record ColumnDescriptor(
     long ownedSequenceId;
     Filling filling;
     @Nullable String missing;
+    String codePointCollation;
 
     Builder(ColumnDescriptor from) {
       id = from.id;
@@ -144,11 +164,22 @@ public record ColumnDescriptor(
       ownedSequenceId = from.ownedSequenceId;
       filling = from.filling;
       missing = from.missing;
+      codePointCollation = from.codePointCollation;
     }
 
     ColumnDescriptor build() {
       return new ColumnDescriptor(
-          id, name, type, nullable, defaultSql, hidden, state, ownedSequenceId, filling, missing);
+          id,
+          name,
+          type,
+          nullable,
+          defaultSql,
+          hidden,
+          state,
+          ownedSequenceId,
+          filling,
+          missing,
+          codePointCollation);
     }
   }
 }

@@ -209,7 +209,8 @@ public record IndexDescriptor(
           columns.stream()
               .map(key ->
                   key.columnId() == from
-                      ? new IndexColumn(to, key.descending(), key.nullsFirst())
+                      ? new IndexColumn(
+                          to, key.descending(), key.nullsFirst(), key.codePointCollation())
                       : key)
               .toList();
       copy.storedColumnIds = storedColumnIds.stream().map(it -> it == from ? to : it).toList();

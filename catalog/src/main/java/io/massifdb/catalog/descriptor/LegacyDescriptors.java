@@ -158,7 +158,8 @@ final class LegacyDescriptors {
         SchemaState.valueOf(requiredText(in)),
         in.readLong(),
         ColumnDescriptor.Filling.valueOf(requiredText(in)),
-        text(in));
+        text(in),
+        "");
   }
 
   private static IndexDescriptor readIndex(DataInputStream in) throws IOException {

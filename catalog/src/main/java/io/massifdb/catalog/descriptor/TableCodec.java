@@ -102,6 +102,7 @@ final class TableCodec {
             .setType(TypeCodec.encodeType(column.type()))
             .setNullable(column.nullable())
             .setHidden(column.hidden())
+            .setCodePointCollation(column.codePointCollation())
             .setState(State.valueOf(column.state().name()))
             .setOwnedSequenceId(column.ownedSequenceId())
             .setFilling(Column.Filling.valueOf(column.filling().name()));
@@ -121,7 +122,8 @@ final class TableCodec {
         SchemaState.valueOf(column.getState().name()),
         column.getOwnedSequenceId(),
         ColumnDescriptor.Filling.valueOf(column.getFilling().name()),
-        column.hasMissing() ? column.getMissing() : null);
+        column.hasMissing() ? column.getMissing() : null,
+        column.getCodePointCollation());
   }
 
   private static Index encodeIndex(IndexDescriptor index) {
@@ -143,7 +145,8 @@ final class TableCodec {
           .addColumnsBuilder()
           .setColumnId(key.columnId())
           .setDescending(key.descending())
-          .setNullsFirst(key.nullsFirst());
+          .setNullsFirst(key.nullsFirst())
+          .setCodePointCollation(key.codePointCollation());
     }
     IndexMethod method = index.method();
     if (method != null) {
@@ -166,7 +169,12 @@ final class TableCodec {
         index.getUnique(),
         map(
             index.getColumnsList(),
-            it -> new IndexColumn(it.getColumnId(), it.getDescending(), it.getNullsFirst())),
+            it ->
+                new IndexColumn(
+                    it.getColumnId(),
+                    it.getDescending(),
+                    it.getNullsFirst(),
+                    it.getCodePointCollation())),
         index.getStoredColumnIdsList(),
         SchemaState.valueOf(index.getState().name()),
         index.getConstraint(),

@@ -13,6 +13,7 @@ import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.table.ColumnTypes;
 import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
@@ -81,8 +82,14 @@ public final class IndexDefinition {
     }
     for (IndexElement element : statement.elements()) {
       SqlIdentifier named = element.column();
+      String collation =
+          named != null && element.expression().node() instanceof Expr.Collate it
+              ? it.collation()
+              : "";
       ColumnDescriptor column;
-      if (named == null) {
+      // The order of code points over a column with other rules needs keys of its own.
+      if (named == null
+          || (!collation.isEmpty() && column(table, named).type().collation() != null)) {
         ExpressionColumns.Added added =
             ExpressionColumns.addForIndex(table, element.expression().sql(), context);
         table = added.table();
@@ -95,8 +102,17 @@ public final class IndexDefinition {
         TableDefinition.requireKeyType(column);
       }
       types.add(column.type());
-      keys.add(new IndexColumn(column.id(), element.descending(), element.nullsFirst()));
-      parts.add(named == null ? nameOf(element.expression().node()) : column.name());
+      boolean ownCollation =
+          !column.hidden()
+              && column.type().isCollatable()
+              && !collation.equals(column.codePointCollation());
+      keys.add(
+          new IndexColumn(
+              column.id(),
+              element.descending(),
+              element.nullsFirst(),
+              ownCollation ? ColumnTypes.keptCollation(collation, context) : ""));
+      parts.add(named == null ? nameOf(element.expression().node()) : last(named));
     }
     IndexMethod method =
         IndexMethods.of(

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -17,6 +18,7 @@ import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.table.TableAlterations;
@@ -62,7 +64,7 @@ final class Attachments {
     }
     requireSameLifetime(parent, table, "attach", context.catalog());
     requireSameColumns(parent, table);
-    requireChecks(parent, table);
+    requireChecks(parent, table, context);
     SchemaChange change = linked(parent, table, bound, context);
     String condition =
         PartitionConstraint.of(change.catalog(), change.catalog().table(table.id()).orElseThrow());
@@ -295,7 +297,25 @@ final class Attachments {
     }
   }
 
-  private static void requireChecks(TableDescriptor parent, TableDescriptor table) {
+  /// Stored texts differ where only one author wrote a conversion out, as LIKE and dumps do. The
+  /// printed texts show all conversions.
+  static boolean isSameCheck(
+      TableDescriptor parent,
+      CheckConstraint wanted,
+      TableDescriptor table,
+      CheckConstraint check,
+      DdlContext context) {
+    String inherited = PartitionTree.text(parent, wanted.expressionSql(), table);
+    Definition own =
+        new Definition(
+            table, Definition.Kind.CHECK, table.checks().indexOf(check), check.expressionSql());
+    return own.text().equals(inherited)
+        || Definitions.byName(own, context)
+            .equals(Definitions.byName(own.withText(inherited), context));
+  }
+
+  private static void requireChecks(
+      TableDescriptor parent, TableDescriptor table, DdlContext context) {
     for (CheckConstraint wanted : parent.checks()) {
       CheckConstraint check =
           table.checks().stream()
@@ -303,9 +323,7 @@ final class Attachments {
               .findFirst()
               .orElseThrow(
                   () -> mismatch("child table is missing constraint \"" + wanted.name() + "\""));
-      if (!check
-          .expressionSql()
-          .equals(PartitionTree.text(parent, wanted.expressionSql(), table))) {
+      if (!isSameCheck(parent, wanted, table, check, context)) {
         throw mismatch(
             "child table \"%s\" has different definition for check constraint \"%s\""
                 .formatted(table.name(), check.name()));

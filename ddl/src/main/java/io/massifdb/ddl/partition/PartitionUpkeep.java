@@ -100,7 +100,8 @@ public final class PartitionUpkeep {
     }
     for (TableDescriptor below :
         PartitionTree.subtree(change.catalog(), table).stream().skip(1).toList()) {
-      TableDescriptor constrained = withConstraints(below, old, table);
+      TableDescriptor constrained =
+          withConstraints(below, old, table, context.with(change.catalog()));
       if (only && !constrained.equals(below)) {
         throw new SqlException(
             SqlState.INVALID_TABLE_DEFINITION, "constraint must be added to child tables too");
@@ -124,7 +125,7 @@ public final class PartitionUpkeep {
   /// With the checks and NOT NULL of an ancestor, whose own validation reads the rows of all
   /// leaves.
   private static TableDescriptor withConstraints(
-      TableDescriptor table, TableDescriptor old, TableDescriptor ancestor) {
+      TableDescriptor table, TableDescriptor old, TableDescriptor ancestor, DdlContext context) {
     Map<String, CheckConstraint> checks = new LinkedHashMap<>();
     table.checks().forEach(it -> checks.put(it.name(), it));
     old.checks().stream()
@@ -135,7 +136,8 @@ public final class PartitionUpkeep {
       CheckConstraint present = checks.get(check.name());
       if (present == null
           ? table.hasConstraint(check.name())
-          : !old.hasConstraint(check.name()) && !present.expressionSql().equals(text)) {
+          : !old.hasConstraint(check.name())
+              && !Attachments.isSameCheck(ancestor, check, table, present, context)) {
         throw new SqlException(
             SqlState.DUPLICATE_OBJECT,
             "constraint \"%s\" for relation \"%s\" already exists"

@@ -39,6 +39,20 @@ final class ColumnTypeChange {
   private ColumnTypeChange() {}
 
   static SchemaChange change(TableDescriptor table, AlterAction.SetType set, DdlContext context) {
+    SchemaChange change =
+        retype(
+            table, new AlterAction.SetType(set.column(), set.type().plain(), set.using()), context);
+    TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
+    ColumnDescriptor column = column(changed, set.column());
+    ColumnDescriptor declared = column.withDeclaredType(set.type());
+    return declared.codePointCollation().equals(column.codePointCollation())
+        ? change
+        : change.then(
+            store(changed.withColumn(column.id(), _ -> declared), context.with(change.catalog())));
+  }
+
+  private static SchemaChange retype(
+      TableDescriptor table, AlterAction.SetType set, DdlContext context) {
     ColumnDescriptor column = column(table, set.column());
     if (column.isGenerated() && set.using() != null) {
       throw new SqlException(

@@ -1,6 +1,10 @@
 package io.massifdb.ddl.table;
 
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
@@ -33,15 +37,32 @@ public final class ColumnTypes {
       case AlterAction.AddColumn(var column, boolean ifNotExists) ->
           new AlterAction.AddColumn(resolved(column, context), ifNotExists);
       case AlterAction.SetType(var column, var type, var using) ->
-          new AlterAction.SetType(column, context.resolveForColumn(type), using);
+          new AlterAction.SetType(column, declared(type, context), using);
       default -> action;
     };
+  }
+
+  /// The type keeps COLLATE "C" and its like until the column's descriptor takes it over.
+  private static SqlType declared(SqlType written, DdlContext context) {
+    SqlType type = context.resolveForColumn(written);
+    Collation stated = written.statedCollation();
+    return stated != null && type.isCollatable() && !keptCollation(stated.name(), context).isEmpty()
+        ? type.withCollation(stated)
+        : type;
+  }
+
+  /// The name that a descriptor keeps of a collation by code points, or empty.
+  public static String keptCollation(String name, DdlContext context) {
+    String listed = BuiltInCollations.listedName(name);
+    return listed.isEmpty() || context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_1000)
+        ? listed
+        : "";
   }
 
   private static ColumnDefinition resolved(ColumnDefinition column, DdlContext context) {
     return new ColumnDefinition(
         column.name(),
-        context.resolveForColumn(column.type()),
+        declared(column.type(), context),
         column.serial(),
         column.filling(),
         column.sequence(),

@@ -100,7 +100,7 @@ final class TableCopies {
 
     return new ColumnDefinition(
         name(column.name()),
-        column.type(),
+        column.declaredType(),
         identity && filled,
         (identity || generated) && filled ? column.filling() : Filling.DEFAULT,
         identity && filled ? options(column) : null,
@@ -236,7 +236,8 @@ final class TableCopies {
               column.hidden() ? null : name(column.name()),
               column.hidden()
                   ? copied(Definition.of(source, column.id()))
-                  : SqlParser.parseExpression(Quoting.identifier(column.name())),
+                  : SqlParser.parseExpression(
+                      Quoting.identifier(column.name()) + key.collateClause()),
               method == null || method.classes().isEmpty()
                   ? null
                   : name(method.classes().get(elements.size())),

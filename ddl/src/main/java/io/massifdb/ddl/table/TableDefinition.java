@@ -174,6 +174,7 @@ public final class TableDefinition {
             definition.type(),
             nullable == null ? !definition.serial() : nullable)
         .withDefault(defaultValue == null ? null : defaultValue.sql())
+        .withDeclaredType(definition.type())
         .withFilling(definition.filling());
   }
 

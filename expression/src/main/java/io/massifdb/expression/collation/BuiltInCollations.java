@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 public final class BuiltInCollations {
   private static final Set<String> BY_CODE_POINTS =
       Set.of("default", "C", "POSIX", "ucs_basic", "C.UTF-8", "C.utf8");
+  private static final Map<String, Long> CODE_POINT_OIDS =
+      Map.of("C", 950L, "POSIX", 951L, "ucs_basic", 12_340L);
   private static final long FIRST_OID = 12_342;
 
   /// A collation of ICU's and its `pg_collation.oid`.
@@ -27,6 +29,17 @@ public final class BuiltInCollations {
 
   public static boolean isByCodePoints(String name) {
     return BY_CODE_POINTS.contains(name);
+  }
+
+  /// The name under which the catalogs show a collation by code points; empty for the default. The
+  /// database's own locale, C.UTF-8, counts as the default.
+  public static String listedName(String name) {
+    return CODE_POINT_OIDS.containsKey(name) ? name : "";
+  }
+
+  /// The oid of a [#listedName], or `otherwise` for the default.
+  public static long codePointOid(String name, long otherwise) {
+    return CODE_POINT_OIDS.getOrDefault(name, otherwise);
   }
 
   public static @Nullable Collation find(String name) {

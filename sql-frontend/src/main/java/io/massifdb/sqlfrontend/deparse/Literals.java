@@ -76,7 +76,9 @@ final class Literals {
               objects.extensions.searchObject(SearchObject.Kind.of(plain.kind()), literal.text());
           default -> spelling.of(literal.text(), type.base().asRead());
         };
-    return stores ? new Printed(quoted(text) + cast, Shape.CONSTANT) : labelled(text, plain, label);
+    return stores
+        ? new Printed(quoted(text) + cast, Shape.CONSTANT)
+        : labelled(text, plain.kind() == TypeKind.INTERVAL ? type.base() : plain, label);
   }
 
   /// The user's object that a `regclass` or a `regtype` names.

@@ -256,7 +256,7 @@ final class StatementParser {
   /// An expression that cannot contain AND, NOT, IN and the like.
   Statement.Expression defaultValue() throws ParseException {
     SqlToken first = in.peek(1);
-    return withText(first, in.OperatorExpression(), "DEFAULT expression");
+    return withText(first, in.ComparisonExpression(), "DEFAULT expression");
   }
 
   /// The server puts such texts into statements of its own, which ask for no rights. So none may

@@ -10,8 +10,13 @@ final class CrossAllowances {
   /// A statement that matches `statement` and fails with this state and these words.
   private record Limit(String name, String statement, String state, String words) {}
 
-  private static final List<Limit> LIMITS = List.of(
- new Limit("a deferrable arbiter before the first row", ".* ON CONFLICT DO NOTHING.*", "55000", "deferrable"));
+  private static final List<Limit> LIMITS =
+      List.of(
+          new Limit(
+              "a deferrable arbiter before the first row",
+              ".* ON CONFLICT DO NOTHING.*",
+              "55000",
+              "deferrable"));
 
   private CrossAllowances() {}
 
@@ -47,6 +52,6 @@ final class CrossAllowances {
   private static boolean concernsARow(Failure failure) {
     return failure.state().matches("2[123]...|44000|P0001")
         || failure.message().contains("moving row to another partition")
-|| failure.message().contains("violates row-level security");
+        || failure.message().contains("violates row-level security");
   }
 }

@@ -193,10 +193,16 @@ final class CrossMigrations {
             + choices.any(" SET NOT NULL", " DROP NOT NULL", " SET DEFAULT 2", " DROP DEFAULT");
   }
 
-  /// DDL must not compute stored values again. The function is wrong only for that long, because
-  /// no server promises which updates compute a generated column.
+  /// DDL must not compute stored values again. The function is wrong only for that long, because no
+  /// server promises which updates compute a generated column.
   private Tree keepingGeneratedValues(CrossTable table) {
-    return Tree.node("", routines.replaceScaled(3), NEXT, choices.percent(70) ? tables.index(table) : rebuild(table), NEXT, routines.replaceScaled(2));
+    return Tree.node(
+        "",
+        routines.replaceScaled(3),
+        NEXT,
+        choices.percent(70) ? tables.index(table) : rebuild(table),
+        NEXT,
+        routines.replaceScaled(2));
   }
 
   /// Two objects exchange their names. Stored definitions must stay with the objects.

@@ -162,7 +162,7 @@ final class CrossRun {
     if (Comparison.compare(
             withoutModifiers(first), withoutModifiers(second), sql.startsWith("INSERT"), EXACT)
         instanceof Verdict.Different(String kind)) {
-      Optional<String> why = CrossAllowances.otherError( first, second);
+      Optional<String> why = CrossAllowances.otherError(first, second);
       if (kind.equals("rows")
           && first instanceof Outcome.Rows one
           && second instanceof Outcome.Rows other) {

@@ -74,7 +74,7 @@ final class CrossTables {
   }
 
   private List<Tree> columns(CrossTable table) {
-    
+
     table.literals = type.subList(1, type.size());
     if (type.getFirst().equals("mood")) {
       draft.once("mood", "CREATE TYPE mood AS ENUM ('low', 'fair', 'high')");
@@ -102,7 +102,11 @@ final class CrossTables {
                 : ""));
     columns.add(Tree.word("refk int"));
     // Under "C", PostgreSQL changes the case of ASCII letters only. This column has no others.
-    columns.add(Tree.node("", "code " + choices.any("char(3)", "varchar(3)", "text"), draft.maybe(draft.has(Feature.COLLATIONS) ? 30 : 0, " COLLATE \"C\"")));
+    columns.add(
+        Tree.node(
+            "",
+            "code " + choices.any("char(3)", "varchar(3)", "text"),
+            draft.maybe(draft.has(Feature.COLLATIONS) ? 30 : 0, " COLLATE \"C\"")));
     columns.add(Tree.word("x " + type.getFirst()));
     columns.add(
         Tree.word(

@@ -114,13 +114,11 @@ final class ConflictBinder {
     for (IndexDescriptor index : table.allIndexes()) {
       if (index.unique() || index.isDeferrableKey()) {
         String condition = index.predicateSql();
-        candidates.add(
-            new Candidate(
-                index,
-                keys(index, ofTable),
-                condition == null
-                    ? List.of()
-                    : conjuncts(TableExpressions.parse(condition), ofTable)));
+        List<RexNode> conditions =
+            condition == null ? List.of() : conjuncts(TableExpressions.parse(condition), ofTable);
+        candidates.add(new Candidate(index, keys(index, ofTable, true), conditions));
+        // A target that names no collation matches an index of any.
+        candidates.add(new Candidate(index, keys(index, ofTable, false), conditions));
       }
     }
     Scope own = scope.seeing(Namespace.of(existing.entry()));
@@ -171,13 +169,16 @@ final class ConflictBinder {
         });
   }
 
-  private Set<RexNode> keys(IndexDescriptor index, Scope ofTable) {
+  private Set<RexNode> keys(IndexDescriptor index, Scope ofTable, boolean withCollations) {
     Set<RexNode> keys = new HashSet<>();
     for (int id : index.columnIds()) {
       ColumnDescriptor column = table.column(id);
       int place = table.publicColumns().indexOf(column);
       if (column.hidden() && column.isGenerated()) {
         Expr expression = TableExpressions.parse(requireNonNull(column.defaultSql()));
+        if (!withCollations && expression instanceof Expr.Collate collated) {
+          expression = collated.operand();
+        }
         keys.add(canonical(new ExpressionBinder(ofTable.in(Clause.INDEX)).bind(expression).rex()));
       } else if (place >= 0) {
         keys.add(existing.rows().columns().get(place).read());

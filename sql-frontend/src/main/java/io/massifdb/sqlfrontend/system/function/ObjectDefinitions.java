@@ -75,7 +75,7 @@ public final class ObjectDefinitions {
   }
 
   private String key(TableDescriptor table, IndexColumn column, boolean pretty) {
-    String name = indexed(table, column.columnId(), pretty);
+    String name = indexed(table, column.columnId(), pretty) + column.collateClause();
     if (column.descending()) {
       return name + " DESC" + (column.nullsFirst() ? "" : " NULLS LAST");
     }

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AclItems;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -116,6 +117,14 @@ public final class PgAttribute extends ListedTable {
       RelationView relation, Attribute attribute, TypeCatalog.PgType type) {
     boolean stored =
         relation.index() != null && attribute.number() > relation.index().columns().size();
-    return stored ? 0 : type.collation();
+    if (stored || type.collation() == 0) {
+      return 0;
+    }
+    TableDescriptor table = relation.table();
+    String declared =
+        table == null
+            ? ""
+            : table.column(attribute.name()).map(ColumnDescriptor::codePointCollation).orElse("");
+    return BuiltInCollations.codePointOid(declared, type.collation());
   }
 }

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AccessMethods;
@@ -51,7 +52,11 @@ public final class PgIndex extends ListedTable {
       if (expression) {
         expressions.add(NodeTrees.of(Definition.of(found.table(), column.columnId())));
       }
-      collations.add(database.collations().oid(type, TypeCatalog.of(type).collation()));
+      long ofColumn =
+          BuiltInCollations.codePointOid(
+              found.table().column(column.columnId()).codePointCollation(),
+              database.collations().oid(type, TypeCatalog.of(type).collation()));
+      collations.add(BuiltInCollations.codePointOid(column.codePointCollation(), ofColumn));
       classes.add(AccessMethods.operatorClass(found.index(), classes.size(), type));
       options.add((column.descending() ? DESCENDING : 0) + (column.nullsFirst() ? NULLS_FIRST : 0));
     }
@@ -66,6 +71,7 @@ public final class PgIndex extends ListedTable {
         .set("indnatts", numbers.size())
         .set("indnkeyatts", classes.size())
         .set("indisunique", found.index().isDeclaredUnique())
+        .set("indnullsnotdistinct", found.index().nullsNotDistinct())
         .set("indisexclusion", found.index().excludes())
         .set("indisprimary", found.isPrimary())
         .set("indimmediate", !found.index().timing().isDeferrable())
