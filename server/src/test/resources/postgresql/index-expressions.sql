@@ -83,6 +83,7 @@ CREATE FUNCTION ie_key(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RET
 CREATE TABLE ie_item (id int PRIMARY KEY, n int, m int);
 CREATE UNIQUE INDEX ON ie_item (ie_key(n));
 CREATE UNIQUE INDEX ON ie_item (m) WHERE ie_key(n) < 3;
+CREATE UNIQUE INDEX ON ie_item ((8 / (4 - m))) WHERE ie_key(n) < 3;
 CREATE INDEX ON ie_item USING gin ((ARRAY[ie_key(n)]));
 INSERT INTO ie_item SELECT i, i, i FROM generate_series(1, 5) i;
 CREATE OR REPLACE FUNCTION ie_key(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1 + 1; END';

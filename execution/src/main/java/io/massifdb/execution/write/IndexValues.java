@@ -32,10 +32,12 @@ public final class IndexValues {
   private final List<Step> steps = new ArrayList<>();
 
   /// @param guarded gives NULL for a row outside the predicates
+  /// @param ofStored the same for stored rows; see [VerifiedRemovals#probesExcludedRows]
   /// @param inputs the ordinals that it reads
   private record Step(
       IndexExpression expression,
       CompiledExpression guarded,
+      CompiledExpression ofStored,
       Set<Integer> inputs,
       boolean predicate) {}
 
@@ -75,9 +77,13 @@ public final class IndexValues {
       }
       Set<Integer> inputs = ExpressionTree.columns(value);
       ExpressionTree.addColumns(expression.value(), inputs);
+      CompiledExpression guarded = Evaluator.compile(value);
+      CompiledExpression ofStored =
+          Each.any(keyed, it -> VerifiedRemovals.probesExcludedRows(table, it))
+              ? Evaluator.compile(expression.value())
+              : guarded;
       steps.add(
-          predicate ? 0 : steps.size(),
-          new Step(expression, Evaluator.compile(value), inputs, predicate));
+          predicate ? 0 : steps.size(), new Step(expression, guarded, ofStored, inputs, predicate));
     }
   }
 
@@ -155,7 +161,7 @@ public final class IndexValues {
 
   private Vector compute(Step step, Batch rows, boolean stored) {
     if (stored) {
-      return evaluateOr(step.guarded, rows, _ -> step.predicate ? true : null);
+      return evaluateOr(step.ofStored, rows, _ -> step.predicate ? true : null);
     }
     if (step.expression.forAllRows()) {
       return evaluateOr(

@@ -30,7 +30,6 @@ final class VerifiedRemovals {
   private final IndexLayout index;
   private final DataAccess data;
 
-  /// Whether the predicate is in doubt, and a row outside it still tells where its entry would be.
   private final boolean probesExcludedRows;
 
   private final List<Expected> expected = new ArrayList<>();
@@ -44,11 +43,19 @@ final class VerifiedRemovals {
     this.table = table;
     this.index = index;
     this.data = data;
-    this.probesExcludedRows = !Each.any(table.expressions(), it -> index.hasKeyFrom(it.ordinal()));
+    this.probesExcludedRows = probesExcludedRows(table, index);
+  }
+
+  /// Whether a row outside the predicate may once have been inside, and the key of its entry can be
+  /// computed without running a user's code.
+  static boolean probesExcludedRows(TableLayout table, IndexLayout index) {
+    return areNeeded(table, index)
+        && Each.all(table.expressions(), it -> it.repeatable() || !index.hasKeyFrom(it.ordinal()));
   }
 
   static boolean areNeeded(TableLayout table, IndexLayout index) {
     return !index.primary()
+        && index.inverted() == null
         && Each.any(
             table.expressions(),
             it -> !it.repeatable() && !it.inOldRows() && index.dependsOn(it.ordinal()));

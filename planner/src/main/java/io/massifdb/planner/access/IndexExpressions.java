@@ -84,7 +84,9 @@ public final class IndexExpressions {
               continue;
             }
             TableColumn column = layout.columns().get(known.getKey());
-            if (part.equals(known.getValue()) && !(part instanceof Column)) {
+            if (part.equals(known.getValue())
+                && !(part instanceof Column)
+                && ExpressionTree.hasColumns(part)) {
               return new Column(known.getKey(), column.type());
             }
           }
