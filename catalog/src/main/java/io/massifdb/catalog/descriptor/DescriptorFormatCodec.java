@@ -11,7 +11,6 @@ import java.util.List;
 /// the fields that it does not know, and so write past a trigger or read past a policy. The stored
 /// message decides, so that no new feature can forget its gate.
 public final class DescriptorFormatCodec {
-  public static final FormatFeature NEWEST = FormatFeature.TABLE_ROW_TYPES;
 
   private DescriptorFormatCodec() {}
 

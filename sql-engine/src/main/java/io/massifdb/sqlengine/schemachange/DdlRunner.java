@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.DdlContext;
@@ -17,6 +16,7 @@ import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.authorization.OwnerWork;
@@ -145,7 +145,7 @@ public final class DdlRunner {
     change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
     change =
         TableRowTypes.settled(
-            change, services.settings().isActive(DescriptorFormatCodec.NEWEST), context);
+            change, services.settings().isActive(FormatFeature.TABLE_ROW_TYPES), context);
     change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
     new LargeObjectOwners(services, transaction).follow(statement, context, change.catalog());
