@@ -11,14 +11,20 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.table.ColumnChanges;
+import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.ddl.type.Domains;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.dependency.DependencyGraph;
+import io.massifdb.sqlfrontend.dependency.Dependent;
+import io.massifdb.sqlfrontend.dependency.Referenced;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The definitions that refer to what is dropped: RESTRICT names them, CASCADE takes them along. */
@@ -57,6 +63,16 @@ public final class Dependents {
         "cannot drop " + object + " because other objects depend on it",
         lines.isEmpty() ? null : String.join("\n", lines),
         "Use DROP ... CASCADE to drop the dependent objects too.");
+  }
+
+  public static String describe(Dependent dependent) {
+    return switch (dependent) {
+      case Dependent.OfDefinition it -> describe(it.definition());
+      case Dependent.OfColumn it ->
+          "column " + it.column().name() + " of " + Dependencies.describe(it.table());
+      case Dependent.OfIndex it -> "index " + it.index().name();
+      case Dependent.Whole it -> Dependencies.describe(it.relation());
+    };
   }
 
   private static String describe(Definition definition) {
@@ -109,6 +125,39 @@ public final class Dependents {
       }
     }
     return catalog;
+  }
+
+  /** The catalog without the parts of one relation that depend on a dropped object. */
+  public static CatalogSnapshot withoutPartsOf(
+      long relationId, Predicate<Referenced> dropped, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    while (true) {
+      Work.checkpoint();
+      // Removing one may have removed or renumbered others.
+      DependencyGraph graph = new DependencyGraph(catalog);
+      List<Dependent> left =
+          catalog.relation(relationId).map(it -> graph.dependents(it, dropped)).orElse(List.of());
+      if (left.isEmpty()) {
+        return catalog;
+      }
+      catalog = without(left.getFirst(), context.with(catalog));
+    }
+  }
+
+  private static CatalogSnapshot without(Dependent dependent, DdlContext context) {
+    return switch (dependent) {
+      case Dependent.OfDefinition it -> without(it.definition(), context);
+      case Dependent.OfColumn it ->
+          it.table().kind() == TableDescriptor.Kind.TABLE
+              ? ColumnChanges.withoutColumn(it.table(), it.column().id(), context).catalog()
+              : Dependencies.withoutRelation(it.table(), true, context);
+      case Dependent.OfIndex it ->
+          TableAlterations.store(
+                  ExpressionColumns.withoutUnused(it.table().withoutIndex(it.index().id())),
+                  context)
+              .catalog();
+      case Dependent.Whole it -> Dependencies.withoutRelation(it.relation(), true, context);
+    };
   }
 
   public static CatalogSnapshot without(Definition definition, DdlContext context) {

@@ -2,27 +2,18 @@ package io.massifdb.ddl.extension;
 
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.extension.DefinedConfiguration;
-import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
 import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.ColumnChanges;
-import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
-import java.util.ArrayList;
+import io.massifdb.sqlfrontend.dependency.DependencyGraph;
+import io.massifdb.sqlfrontend.dependency.Referenced;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -34,110 +25,58 @@ import org.jspecify.annotations.Nullable;
 public final class ExtensionDrops {
   private ExtensionDrops() {}
 
-  private static List<Relation> objects(DdlContext context) {
-    return context.catalog().relations().stream()
-        .filter(it -> it.databaseId() == context.databaseId())
-        .toList();
-  }
-
-  private static List<Definition> definitions(Predicate<Definition> test, DdlContext context) {
-    return objects(context).stream()
-        .flatMap(it -> Definition.of(it).stream())
-        .filter(test)
-        .toList();
-  }
-
   static SchemaChange without(Extension extension, boolean cascade, DdlContext given) {
-    String object = "extension " + extension.sqlName();
-    List<Relation> users =
-        objects(given).stream().filter(it -> ExtensionUses.uses(it, extension)).toList();
+    DdlContext context =
+        withoutDependents(
+            it -> it.extension() == extension, "extension " + extension.sqlName(), cascade, given);
+    return Extensions.store(context.database().installations().without(extension), context);
+  }
+
+  static SchemaChange without(SearchObject object, boolean cascade, DdlContext given) {
+    DdlContext context =
+        withoutDependents(
+            new Referenced.OfSearchObject(object.oid())::equals,
+            object.description(),
+            cascade,
+            given);
+    return Extensions.store(context.database().installations().without(object), context);
+  }
+
+  private static DdlContext withoutDependents(
+      Predicate<Referenced> dropped, String name, boolean cascade, DdlContext given) {
+    Installations installed = given.database().installations();
     List<SearchObject> searching =
         Each.filter(
-            given.database().installations().searchObjects(),
-            it -> ExtensionUses.uses(it, extension));
-    if (!cascade && !(users.isEmpty() && searching.isEmpty())) {
-      throw Dependents.refusal(
-          object,
+            installed.searchObjects(),
+            it -> Each.any(DependencyGraph.referencedBy(it, installed), dropped));
+    List<Relation> relations =
+        given.catalog().relations().stream()
+            .filter(it -> it.databaseId() == given.databaseId())
+            .toList();
+    if (!cascade) {
+      DependencyGraph graph = new DependencyGraph(given.catalog());
+      List<String> lines =
           Stream.concat(
-                  users.stream().map(it -> it.kindName() + " " + it.name()),
+                  relations.stream()
+                      .flatMap(it -> graph.dependents(it, dropped).stream())
+                      .map(Dependents::describe),
                   searching.stream().map(SearchObject::description))
-              .map(it -> it + " depends on " + object)
-              .toList());
+              .distinct()
+              .map(it -> it + " depends on " + name)
+              .toList();
+      if (!lines.isEmpty()) {
+        throw Dependents.refusal(name, lines);
+      }
+      return given;
     }
     DdlContext context = given;
     for (SearchObject each : searching) {
       context = context.with(without(each, true, context).catalog());
     }
-    for (Relation user : users) {
-      context = context.with(withoutTyped(user.id(), extension, context));
-    }
-    context = withoutDefinitions(it -> ExtensionUses.uses(it, extension), context);
-    return Extensions.store(context.database().installations().without(extension), context);
-  }
-
-  /// A table loses its columns and indexes of the extension; anything else goes as a whole.
-  private static CatalogSnapshot withoutTyped(long id, Extension extension, DdlContext context) {
-    Relation object = context.catalog().relation(id).orElse(null);
-    if (object instanceof TableDescriptor table && table.kind() == TableDescriptor.Kind.TABLE) {
-      ColumnDescriptor column =
-          table.visibleColumns().stream()
-              .filter(it -> ExtensionUses.uses(it.type(), extension))
-              .findFirst()
-              .orElse(null);
-      if (column != null) {
-        return withoutTyped(
-            id,
-            extension,
-            context.with(ColumnChanges.withoutColumn(table, column.id(), context).catalog()));
-      }
-      TableDescriptor rest = table;
-      for (IndexDescriptor index : ExtensionUses.indexes(table, extension)) {
-        rest =
-            ExpressionColumns.withoutUnused(rest.withoutIndex(index.id()))
-                .withVersion(table.version() + 1);
-      }
-      return rest.equals(table) ? context.catalog() : context.catalog().with(rest);
-    }
-    if (object == null
-        || (object instanceof TypeDescriptor type && !ExtensionUses.uses(type.type(), extension))) {
-      return context.catalog();
-    }
-    return Dependencies.withoutRelation(object, true, context);
-  }
-
-  /// One by one, since removing one may remove or renumber others.
-  private static DdlContext withoutDefinitions(Predicate<Definition> test, DdlContext given) {
-    DdlContext context = given;
-    for (int left = definitions(test, given).size(); left > 0; left--) {
-      List<Definition> found = definitions(test, context);
-      if (!found.isEmpty()) {
-        context = context.with(Dependents.without(found.getFirst(), context));
-      }
+    for (Relation relation : relations) {
+      context = context.with(Dependents.withoutPartsOf(relation.id(), dropped, context));
     }
     return context;
-  }
-
-  /// The configurations that have a dictionary go with it.
-  static SchemaChange without(SearchObject object, boolean cascade, DdlContext given) {
-    Predicate<Definition> test = it -> ExtensionUses.uses(it, object);
-    List<SearchObject> configurations =
-        Each.filter(
-            given.database().installations().searchObjects(),
-            each ->
-                each instanceof DefinedConfiguration it
-                    && it.configuration().uses(dictionary -> dictionary.oid() == object.oid()));
-    List<String> users =
-        new ArrayList<>(Dependents.lines(definitions(test, given), object.description()));
-    configurations.forEach(
-        it -> users.add(it.description() + " depends on " + object.description()));
-    if (!cascade && !users.isEmpty()) {
-      throw Dependents.refusal(object.description(), users);
-    }
-    DdlContext context = withoutDefinitions(test, given);
-    for (SearchObject each : configurations) {
-      context = context.with(without(each, true, context).catalog());
-    }
-    return Extensions.store(context.database().installations().without(object), context);
   }
 
   /// Before a schema is dropped.

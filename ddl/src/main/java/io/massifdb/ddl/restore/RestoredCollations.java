@@ -5,10 +5,11 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DefinedCollation;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.ddl.type.CollationUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.dependency.DependencyGraph;
+import io.massifdb.sqlfrontend.dependency.Referenced;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -31,7 +32,10 @@ final class RestoredCollations {
                     relations.stream()
                         .anyMatch(it ->
                             it.databaseId() == schema.databaseId()
-                                && CollationUses.uses(it, defined.collation())
+                                && !new DependencyGraph(source)
+                                    .dependents(
+                                        it, new Referenced.OfCollation(defined.name())::equals)
+                                    .isEmpty()
                                 && known
                                     .defined(defined.name(), it.schemaId())
                                     .orElseThrow()

@@ -1,11 +1,9 @@
 package io.massifdb.ddl.restore;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
 import io.massifdb.catalog.extension.SearchObject;
@@ -14,8 +12,13 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.dependency.DependencyGraph;
+import io.massifdb.sqlfrontend.dependency.Referenced;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The extensions and the objects of text search that restored tables bring into a database. */
@@ -23,31 +26,36 @@ final class RestoredInstallations {
   private RestoredInstallations() {}
 
   /** The database with only those that its relations among the given ones need. */
-  static DatabaseDescriptor usedBy(Collection<Relation> all, DatabaseDescriptor database) {
+  static DatabaseDescriptor usedBy(
+      Collection<Relation> all, DatabaseDescriptor database, CatalogSnapshot source) {
     List<Relation> relations = all.stream().filter(it -> it.databaseId() == database.id()).toList();
     Installations installed = database.installations();
-    List<SearchObject> named =
-        Each.filter(
-            installed.searchObjects(), object -> Each.any(relations, it -> mayName(it, object)));
-    List<SearchObject> objects =
-        Each.filter(
-            installed.searchObjects(),
-            object ->
-                named.contains(object) || Each.any(named, it -> ExtensionUses.uses(it, object)));
+    Set<Referenced> needed = new DependencyGraph(source).referencedBy(relations);
+    Predicate<SearchObject> isNeeded =
+        object ->
+            needed.contains(new Referenced.OfSearchObject(object.oid()))
+                || Each.any(relations, it -> mayName(it, object));
+    // Configurations come first, since they bring their dictionaries.
+    for (SearchObject object :
+        installed.searchObjects().stream()
+            .sorted(Comparator.comparing(SearchObject::kind))
+            .toList()) {
+      if (isNeeded.test(object)) {
+        needed.addAll(DependencyGraph.referencedBy(object, installed));
+      }
+    }
+    List<SearchObject> objects = Each.filter(installed.searchObjects(), isNeeded);
     List<InstalledExtension> extensions =
         Each.filter(
             installed.extensions(),
-            each ->
-                Each.any(relations, it -> ExtensionUses.uses(it, each.extension()))
-                    || Each.any(objects, it -> ExtensionUses.uses(it, each.extension())));
+            each -> needed.stream().anyMatch(it -> it.extension() == each.extension()));
     return database.withInstallations(new Installations(extensions, objects));
   }
 
   /** The rows of a column of type {@code regconfig} may name any configuration. */
   private static boolean mayName(Relation relation, SearchObject object) {
-    return Each.any(Definition.of(relation), it -> ExtensionUses.uses(it, object))
-        || (relation instanceof TableDescriptor table
-            && Each.any(table.visibleColumns(), it -> holds(it.type(), object.kind().reference())));
+    return relation instanceof TableDescriptor table
+        && Each.any(table.visibleColumns(), it -> holds(it.type(), object.kind().reference()));
   }
 
   private static boolean holds(SqlType type, TypeKind kind) {

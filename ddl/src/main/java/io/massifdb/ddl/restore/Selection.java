@@ -70,7 +70,8 @@ public record Selection(
     List<SchemaDescriptor> schemas = List.copyOf(source.schemas());
     List<DatabaseDescriptor> databases = List.copyOf(source.databases());
     if (request.isOfTables()) {
-      databases = Each.map(databases, it -> RestoredInstallations.usedBy(relations.values(), it));
+      databases =
+          Each.map(databases, it -> RestoredInstallations.usedBy(relations.values(), it, source));
       databases.forEach(it -> parents.addAll(RestoredInstallations.schemas(it)));
       schemas = Each.map(schemas, it -> RestoredCollations.usedBy(relations.values(), it, source));
       schemas.stream().filter(it -> !it.collations().isEmpty()).forEach(it -> parents.add(it.id()));

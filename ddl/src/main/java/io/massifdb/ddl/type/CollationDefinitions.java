@@ -19,6 +19,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.dependency.DependencyGraph;
+import io.massifdb.sqlfrontend.dependency.Referenced;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -246,7 +248,10 @@ public final class CollationDefinitions {
             == 1;
     return catalog.relations().stream()
         .filter(it -> only ? it.databaseId() == home.databaseId() : it.schemaId() == home.id())
-        .filter(it -> CollationUses.uses(it, found.defined().collation()))
+        .filter(it ->
+            !new DependencyGraph(catalog)
+                .dependents(it, new Referenced.OfCollation(found.defined().name())::equals)
+                .isEmpty())
         .findFirst()
         .orElse(null);
   }

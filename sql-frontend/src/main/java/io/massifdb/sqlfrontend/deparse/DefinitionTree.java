@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param statement null if the definition is an expression
 /// @param expression null if it is a statement; `RETURN x` has both `SELECT x` and `x`
 public record DefinitionTree(@Nullable Statement statement, @Nullable Expr expression) {
-  static List<DefinitionTree> of(Definition definition) {
+  public static List<DefinitionTree> of(Definition definition) {
     if (definition.isBody()) {
       RoutineBody body =
           ((RoutineDescriptor) definition.owner()).body().resolved(definition.text());
@@ -64,7 +64,7 @@ public record DefinitionTree(@Nullable Statement statement, @Nullable Expr expre
     return Each.any(of(definition), tree -> Each.any(tree.roots(), root -> Trees.any(root, test)));
   }
 
-  List<Node> roots() {
+  public List<Node> roots() {
     return expression != null ? List.of(expression) : Trees.parts(requireNonNull(statement));
   }
 

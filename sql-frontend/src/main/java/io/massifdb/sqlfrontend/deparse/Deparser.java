@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
@@ -34,7 +35,6 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// Binds definitions and prints them. Confined to one statement.
@@ -80,16 +80,20 @@ public final class Deparser {
     }
     CatalogSnapshot catalog = context.catalog();
     String schema = catalog.schema(definition.owner().schemaId()).orElseThrow().name();
-    List<String> path = List.of(schema, SystemSchemas.PUBLIC);
+    BindContext beside =
+        BindContext.of(catalog, context.databaseId(), List.of(schema, SystemSchemas.PUBLIC));
     if (definition.isBody() && definition.owner() instanceof RoutineDescriptor routine) {
-      path = routine.body().searchPath();
+      List<String> path = routine.body().searchPath();
       if (SqlBodies.replacedTable(
               routine, SqlBodies.tableNames(SqlBodies.statements(routine.body())), catalog, path)
           != null) {
         return definition.text();
       }
+      // A reference needs no USAGE on its schema, so the owner must have that now.
+      beside =
+          BindContext.of(catalog, context.databaseId(), path)
+              .withAuthor(Rights.of(catalog, routine.owner(), false));
     }
-    BindContext beside = BindContext.of(catalog, context.databaseId(), path);
     try {
       return new Deparser(beside, session)
           .store(definition, CanonicalText::withoutSession, UnaryOperator.identity());
@@ -120,15 +124,6 @@ public final class Deparser {
     return key.shape() == Shape.CALL || key.shape() == Shape.KEYWORD_CALL
         ? key.text()
         : "(" + key.text() + ")";
-  }
-
-  /// The oids of the primary keys without which the definition cannot be bound.
-  public Set<Long> groupedKeys(Definition definition) {
-    Resolutions resolutions = new Resolutions();
-    if (isValid(definition)) {
-      DefinitionTree.of(definition).forEach(it -> bind(definition, it, resolutions));
-    }
-    return resolutions.requiredKeys();
   }
 
   /// Binds an expression over the table's row that DDL will run within a statement of its own,
@@ -253,7 +248,8 @@ public final class Deparser {
             .visibleColumns().stream().map(ColumnDescriptor::name).toList();
   }
 
-  private void bind(Definition definition, DefinitionTree tree, Resolutions resolutions) {
+  /// Notes in the resolutions what the nodes of one of the definition's trees mean.
+  public void bind(Definition definition, DefinitionTree tree, Resolutions resolutions) {
     UserCasts casts =
         context
             .catalog()

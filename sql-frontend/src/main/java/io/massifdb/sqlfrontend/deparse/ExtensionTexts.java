@@ -2,7 +2,6 @@ package io.massifdb.sqlfrontend.deparse;
 
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -22,8 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The names of what belongs to extensions and to text search. The stored style puts an extension's
-/// object in `pg_catalog`, with a mark by which its uses are found; the others give it its schema
-/// unless the search path has that.
+/// object in `pg_catalog`; the others give it its schema unless the search path has that.
 final class ExtensionTexts {
   private final CatalogExtensions extensions;
   private final List<String> searchPath;
@@ -42,8 +40,13 @@ final class ExtensionTexts {
       return "";
     }
     return stores
-        ? SystemSchemas.PG_CATALOG + "." + ExtensionUses.mark(owner)
+        ? SystemSchemas.PG_CATALOG + "." + mark(owner)
         : extensions.qualifier(owner, searchPath);
+  }
+
+  /// Format 6 has this comment beside each name, and nodes of that version search for it.
+  private static String mark(Extension extension) {
+    return "/*" + extension.sqlName() + "*/";
   }
 
   String type(SqlType type) {
@@ -77,7 +80,7 @@ final class ExtensionTexts {
   String operator(String symbol, Supplier<List<SqlType>> operands) {
     Extension owner = owner(symbol, operands);
     if (owner != null && stores) {
-      return symbol + " " + ExtensionUses.mark(owner);
+      return symbol + " " + mark(owner);
     }
     return qualifier(owner).isEmpty() ? symbol : "OPERATOR(" + qualifier(owner) + symbol + ")";
   }

@@ -56,6 +56,7 @@ public final class Comparisons {
     List<Value> values = List.of(left, right);
     String name = symbol.equals("-") && LogPositions.are(left, right) ? "pg_wal_lsn_diff" : symbol;
     ResolvedFunction resolved = resolve(name, Value.types(values), position);
+    binding.resolutions().noteFunction(left.source(), resolved.function());
     requireInstalled(resolved, Value.types(values), position);
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
     // Calcite would take the equality of areas for that of values.
@@ -89,6 +90,7 @@ public final class Comparisons {
 
   RexNode prefix(String symbol, Value value, int position) {
     ResolvedFunction resolved = resolve(symbol, List.of(value.type()), position);
+    binding.resolutions().noteFunction(value.source(), resolved.function());
     List<RexNode> operand = new Coercion(binding).implicit(List.of(value), resolved.arguments());
     return switch (symbol) {
       case "+" -> operand.getFirst();
@@ -162,6 +164,7 @@ public final class Comparisons {
     SqlType element =
         array.isUnknown() ? elementFor(symbol, left, position) : array.type().elementType();
     ResolvedFunction resolved = resolve(symbol, List.of(left.type(), element), position);
+    binding.resolutions().noteFunction(left.source(), resolved.function());
     // Released versions take the other operators of pg_trgm here without the extension.
     if (symbol.equals("%")) {
       requireInstalled(resolved, List.of(left.type(), element), position);

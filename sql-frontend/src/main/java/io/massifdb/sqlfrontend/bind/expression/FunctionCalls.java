@@ -108,6 +108,7 @@ final class FunctionCalls {
     if (!call.has(Expr.Call.Flag.BUILT_IN)) {
       extensions().home(Extension.of(resolved.function())).ifPresent(expressions.scope()::uses);
     }
+    binding.resolutions().noteFunction(call, resolved.function());
     if (WRITING.contains(name)) {
       binding.noteWritingFunction();
     } else if (QueryingFunctions.includes(resolved.function())) {

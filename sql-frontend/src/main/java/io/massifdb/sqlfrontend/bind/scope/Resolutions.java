@@ -6,6 +6,8 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
@@ -50,6 +52,7 @@ public final class Resolutions {
   private final IdentityHashMap<Expr, RoutineDescriptor> routines = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Expr> meanings = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Boolean> constructors = new IdentityHashMap<>();
+  private final IdentityHashMap<Expr, Set<Function>> extensionFunctions = new IdentityHashMap<>();
   private final Set<Long> requiredKeys = new LinkedHashSet<>();
 
   public Resolutions() {
@@ -138,6 +141,18 @@ public final class Resolutions {
 
   public void noteRoutine(Expr call, RoutineDescriptor routine) {
     put(routines, call, routine);
+  }
+
+  /// The extension's function that a call means, and the extensions' operators that take the
+  /// expression as their first operand.
+  public Set<Function> extensionFunctions(Expr expression) {
+    return extensionFunctions.getOrDefault(expression, Set.of());
+  }
+
+  public void noteFunction(@Nullable Expr expression, Function function) {
+    if (keeps && expression != null && Extension.of(function) != null) {
+      extensionFunctions.computeIfAbsent(expression, _ -> new LinkedHashSet<>()).add(function);
+    }
   }
 
   /// What a name that means no column is short for: a parameter, or a call with a whole row.

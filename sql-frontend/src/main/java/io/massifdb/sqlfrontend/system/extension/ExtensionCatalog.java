@@ -5,11 +5,9 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.extension.DefinedDictionary;
-import io.massifdb.catalog.extension.ExtensionUses;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
 import io.massifdb.catalog.extension.SearchObject;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
@@ -19,7 +17,10 @@ import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.dependency.DependencyGraph;
+import io.massifdb.sqlfrontend.dependency.Referenced;
 import io.massifdb.sqlfrontend.system.AccessMethods;
+import io.massifdb.sqlfrontend.system.Address;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FixedTable;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
@@ -55,10 +56,10 @@ public final class ExtensionCatalog {
     names(database).installations().extensions().forEach(it -> installed.put(it.extension(), it));
     long fallback =
         database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
-    for (Extension extension : Extension.values()) {
-      if (!extension.isPermanent()
-          && !installed.containsKey(extension)
-          && Each.any(database.tables(), it -> ExtensionUses.uses(it, extension))) {
+    for (Referenced used :
+        new DependencyGraph(database.catalog()).referencedBy(database.tables())) {
+      Extension extension = used.extension();
+      if (extension != null && !extension.isPermanent() && !installed.containsKey(extension)) {
         installed.put(extension, new InstalledExtension(extension, fallback, extension.comment()));
       }
     }
@@ -130,9 +131,7 @@ public final class ExtensionCatalog {
 
   public static @Nullable Extension owner(FunctionCatalog.OperatorEntry entry) {
     return FunctionLibrary.functions(entry.name()).stream()
-        .filter(it ->
-            it.arguments().getLast().oid() == entry.right()
-                && (entry.left() == 0 || it.arguments().getFirst().oid() == entry.left()))
+        .filter(it -> isEntryOf(it, entry))
         .findFirst()
         .map(Extension::of)
         .orElse(null);
@@ -219,6 +218,36 @@ public final class ExtensionCatalog {
           .set("refobjid", oid(owner))
           .set("deptype", "e");
     }
+  }
+
+  /// Where the system tables list a member of an extension, or else the extension itself.
+  public static Address address(Referenced member) {
+    Address whole = new Address(OID, oid(requireNonNull(member.extension())));
+    return switch (member) {
+      case Referenced.OfType it -> new Address(TYPES, it.type().oid());
+      case Referenced.OfOperatorClass it ->
+          new Address(OPERATOR_CLASSES, AccessMethods.oid(it.operatorClass()));
+      case Referenced.OfSearchObject it -> new Address(DICTIONARIES, it.oid());
+      case Referenced.OfFunction(Function function) when function.isOperator() ->
+          FunctionCatalog.operators().stream()
+              .filter(it -> isEntryOf(function, it))
+              .findFirst()
+              .map(it -> new Address(OPERATORS, it.oid()))
+              .orElse(whole);
+      case Referenced.OfFunction(Function function) ->
+          FunctionCatalog.functions().stream()
+              .filter(it -> it.name().equals(function.name()) && function.equals(it.function()))
+              .findFirst()
+              .map(it -> new Address(FUNCTIONS, it.oid()))
+              .orElse(whole);
+      default -> whole;
+    };
+  }
+
+  private static boolean isEntryOf(Function operator, FunctionCatalog.OperatorEntry entry) {
+    return operator.name().equals(entry.name())
+        && operator.arguments().getLast().oid() == entry.right()
+        && (entry.left() == 0 || operator.arguments().getFirst().oid() == entry.left());
   }
 
   /// The comments on extensions and on the objects of text search.

@@ -1,19 +1,21 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
-import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.extension.ExtensionUses;
+import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.SearchObject;
-import io.massifdb.expression.type.DomainType;
-import io.massifdb.expression.type.RangeDefinition;
-import io.massifdb.expression.type.RowType;
-import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.dependency.DependencyGraph;
+import io.massifdb.sqlfrontend.dependency.Dependent;
+import io.massifdb.sqlfrontend.dependency.Referenced;
+import io.massifdb.sqlfrontend.system.Address;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
@@ -22,17 +24,20 @@ import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.routine.RoutineRows;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_catalog.pg_depend`: what definitions refer to, which column owns a sequence, which
+/// `pg_catalog.pg_depend`: the edges of the [DependencyGraph], which column owns a sequence, which
 /// constraint an index.
 public final class PgDepend extends ListedTable {
   private static final long EXTENSION_CATALOG = 3079;
   private static final long TYPE_CATALOG = 1247;
+  private static final long COLLATION_CATALOG = 3456;
 
   /// Its row is in `pg_extension.txt`.
   private static final long MASSIF_EXTENSION = 13701;
@@ -51,128 +56,124 @@ public final class PgDepend extends ListedTable {
         .set("deptype", "e");
   }
 
-  /// A dump creates a table after those whose row types its columns have.
-  private static void addRowTypes(RowSet rows, TableDescriptor table) {
+  /// pg_dump creates objects in the order of these rows.
+  private static void addEdges(RowSet rows, Relation relation, DatabaseView database) {
+    Map<Address, Set<Address>> all = new LinkedHashMap<>();
+    for (DependencyGraph.Edge edge : new DependencyGraph(database.catalog()).edges(relation)) {
+      Address to = address(edge.to(), relation.schemaId(), database);
+      if (to != null) {
+        addresses(edge.from())
+            .forEach(it -> all.computeIfAbsent(it, _ -> new LinkedHashSet<>()).add(to));
+      }
+    }
+    all.forEach((from, targets) -> {
+      // The row of a column stands for its table too.
+      Each.filter(List.copyOf(targets), it -> it.column() != 0)
+          .forEach(it -> targets.remove(new Address(it.catalog(), it.oid())));
+      boolean index = from.catalog() == PgClass.OID && from.oid() != relation.id();
+      targets.forEach(to -> add(rows, from, to, index && to.column() != 0 ? "a" : "n"));
+    });
+  }
+
+  /// The rule of a view and the policies of a table go with it.
+  private static void addParts(RowSet rows, TableDescriptor table) {
+    Address owner = new Address(PgClass.OID, table.id());
+    if (table.viewSql() != null) {
+      add(rows, new Address(PgRewrite.OID, SyntheticOids.of(table.id(), 0)), owner, "i");
+    }
     table
-        .rowTypeTables()
-        .forEach(id -> add(rows, PgClass.OID, table.id(), PgClass.OID, id, 0, "n"));
+        .properties()
+        .security()
+        .policies()
+        .forEach(it -> add(rows, new Address(PgPolicy.OID, it.id()), owner, "a"));
   }
 
-  /// A configuration that a routine names is dumped early, and its dictionaries must be too.
-  private static void addDictionaries(RowSet rows, DatabaseView database) {
-    List<SearchObject> all = ExtensionCatalog.names(database).installations().searchObjects();
-    for (SearchObject user : all) {
-      for (SearchObject used : all) {
-        if (ExtensionUses.uses(user, used)) {
-          add(
-              rows,
-              ExtensionCatalog.catalogOf(user),
-              user.oid(),
-              ExtensionCatalog.catalogOf(used),
-              used.oid(),
-              0,
-              "n");
-        }
+  private static void addSearchObjects(RowSet rows, DatabaseView database) {
+    Installations installed = ExtensionCatalog.names(database).installations();
+    for (SearchObject user : installed.searchObjects()) {
+      for (Referenced used : DependencyGraph.referencedBy(user, installed)) {
+        add(
+            rows,
+            new Address(ExtensionCatalog.catalogOf(user), user.oid()),
+            requireNonNull(address(used, user.schemaId(), database)),
+            "n");
       }
     }
   }
 
-  /// Without them pg_dump makes types in the order of their names.
-  private static void addParts(RowSet rows, TypeDescriptor type) {
-    DomainType domain = type.type().domain();
-    RowType row = type.type().row();
-    if (domain != null) {
-      addPart(rows, type, domain.base());
-    } else if (type.type().user() instanceof RangeDefinition range) {
-      addPart(rows, type, range.isMultirange() ? range.twin().type() : range.subtype());
-    } else if (row != null) {
-      row.fields().forEach(field -> addPart(rows, type, field.type()));
-    }
+  private static List<Address> addresses(Dependent dependent) {
+    return switch (dependent) {
+      case Dependent.OfDefinition it -> addresses(it.definition());
+      case Dependent.OfColumn it ->
+          List.of(
+              new Address(PgClass.OID, it.table().id(), it.table().columnNumber(it.column().id())));
+      case Dependent.OfIndex it -> List.of(new Address(PgClass.OID, it.index().oid()));
+      case Dependent.Whole it -> List.of(new Address(catalogOf(it.relation()), it.relation().id()));
+    };
   }
 
-  private static void addPart(RowSet rows, TypeDescriptor type, SqlType part) {
-    SqlType own = part.domain() == null && part.isArray() ? part.elementWithDomain() : part;
-    if (own.user() != null) {
-      rows.add()
-          .set("classid", TYPE_CATALOG)
-          .set("objid", type.id())
-          .set("refclassid", TYPE_CATALOG)
-          .set("refobjid", own.catalogOid())
-          .set("deptype", "n");
-    }
-  }
-
-  /// What a definition refers to, as PostgreSQL records it: for the rule of a view, for a default,
-  /// for a constraint, for an index, or for a domain.
-  private static void addReferences(RowSet rows, Definition written, DatabaseView database) {
-    Definition definition = written.withText(database.deparser().migrated(written));
-    long owner = definition.owner().id();
+  /// The objects for which PostgreSQL records the dependencies of a definition.
+  private static List<Address> addresses(Definition definition) {
+    Relation owner = definition.owner();
     int number = definition.number();
-    switch (definition.kind()) {
-      case QUERY -> {
-        if (definition.isBody()) {
-          addReferences(rows, RoutineRows.PG_PROC, owner, definition, database);
-          return;
-        }
-        add(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), PgClass.OID, owner, 0, "i");
-        addReferences(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), definition, database);
-        for (long key : database.deparser().groupedKeys(definition)) {
-          add(rows, PgRewrite.OID, SyntheticOids.of(owner, 0), PgConstraint.OID, key, 0, "n");
-        }
-      }
+    Address whole = new Address(catalogOf(owner), owner.id());
+    return switch (definition.kind()) {
+      case QUERY ->
+          List.of(
+              definition.isBody()
+                  ? whole
+                  : new Address(PgRewrite.OID, SyntheticOids.of(owner.id(), 0)));
       case DEFAULT, GENERATED -> {
-        TableDescriptor table = (TableDescriptor) definition.owner();
-        if (!table.column(number).filling().isIdentity()) {
-          addReferences(
-              rows,
-              PgAttrdef.OID,
-              SyntheticOids.of(owner, table.columnNumber(number)),
-              definition,
-              database);
-        }
+        TableDescriptor table = (TableDescriptor) owner;
+        yield table.column(number).filling().isIdentity()
+            ? List.of()
+            : List.of(
+                new Address(
+                    PgAttrdef.OID, SyntheticOids.of(owner.id(), table.columnNumber(number))));
       }
       case CHECK, DOMAIN_CHECK ->
-          addReferences(
-              rows, PgConstraint.OID, SyntheticOids.of(owner, number), definition, database);
-      case TRIGGER ->
-          addReferences(rows, PgTrigger.OID, definition.trigger().oid(), definition, database);
-      case PARAMETER_DEFAULT, ROUTINE ->
-          addReferences(rows, catalogOf(definition.owner()), owner, definition, database);
-      case POLICY_USING, POLICY_CHECK -> {
-        add(rows, PgPolicy.OID, definition.policy().id(), PgClass.OID, owner, 0, "a");
-        addReferences(rows, PgPolicy.OID, definition.policy().id(), definition, database);
-      }
-      case DOMAIN_DEFAULT -> addReferences(rows, TYPE_CATALOG, owner, definition, database);
+          List.of(new Address(PgConstraint.OID, SyntheticOids.of(owner.id(), number)));
+      case TRIGGER -> List.of(new Address(PgTrigger.OID, definition.trigger().oid()));
+      case POLICY_USING, POLICY_CHECK ->
+          List.of(new Address(PgPolicy.OID, definition.policy().id()));
+      case PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT -> List.of(whole);
       case INDEXED ->
-          ((TableDescriptor) definition.owner())
+          ((TableDescriptor) owner)
               .indexes().stream()
-                  .filter(index -> index.uses(number))
-                  .forEach(
-                      index -> addReferences(rows, PgClass.OID, index.oid(), definition, database));
-    }
+                  .filter(it -> it.uses(number))
+                  .map(it -> new Address(PgClass.OID, it.oid()))
+                  .toList();
+    };
   }
 
-  private static void addReferences(
-      RowSet rows, long catalog, long object, Definition definition, DatabaseView database) {
-    List<StoredText.Reference> references = definition.references();
-    Set<Long> byColumn = new HashSet<>();
-    references.stream().filter(it -> it.columnId() != 0).forEach(it -> byColumn.add(it.objectId()));
-    for (StoredText.Reference reference : references) {
-      long id = reference.objectId();
-      Relation target = database.catalog().relation(id).orElse(null);
-      if (target instanceof TableDescriptor table && reference.columnId() != 0) {
-        String type = definition.kind() == Definition.Kind.INDEXED ? "a" : "n";
-        add(rows, catalog, object, PgClass.OID, id, table.columnNumber(reference.columnId()), type);
-      } else if (!byColumn.contains(id)) {
-        add(rows, catalog, object, catalogOf(target), id, 0, "n");
+  /// Null for a built-in object, which cannot be dropped.
+  ///
+  /// @param schemaId of the dependent, which chooses among collations of one name
+  private static @Nullable Address address(
+      Referenced object, long schemaId, DatabaseView database) {
+    return switch (object) {
+      case Referenced.OfRelation(long id, int column) -> {
+        Relation target = database.catalog().relation(id).orElse(null);
+        yield new Address(
+            catalogOf(target),
+            id,
+            target instanceof TableDescriptor table && column != 0
+                ? table.columnNumber(column)
+                : 0);
       }
-    }
-    // Without these pg_dump makes routines and domains before the configurations that they name.
-    for (SearchObject each : ExtensionCatalog.names(database).installations().searchObjects()) {
-      if (ExtensionUses.uses(definition, each)) {
-        add(rows, catalog, object, ExtensionCatalog.catalogOf(each), each.oid(), 0, "n");
+      case Referenced.OfConstraint it -> new Address(PgConstraint.OID, it.oid());
+      case Referenced.OfCollation(String name) ->
+          database
+              .collations()
+              .defined(name, schemaId)
+              .map(it -> new Address(COLLATION_CATALOG, it.defined().id()))
+              .orElse(null);
+      case Referenced.OfSearchObject it when it.extension() == null -> {
+        SearchObject defined = ExtensionCatalog.names(database).installations().find(it.oid());
+        yield defined == null ? null : new Address(ExtensionCatalog.catalogOf(defined), it.oid());
       }
-    }
+      default -> ExtensionCatalog.address(object);
+    };
   }
 
   private static long catalogOf(@Nullable Relation object) {
@@ -183,20 +184,14 @@ public final class PgDepend extends ListedTable {
     };
   }
 
-  private static void add(
-      RowSet rows,
-      long catalog,
-      long object,
-      long targetCatalog,
-      long target,
-      int column,
-      String type) {
+  private static void add(RowSet rows, Address from, Address to, String type) {
     rows.add()
-        .set("classid", catalog)
-        .set("objid", object)
-        .set("refclassid", targetCatalog)
-        .set("refobjid", target)
-        .set("refobjsubid", column)
+        .set("classid", from.catalog())
+        .set("objid", from.oid())
+        .set("objsubid", from.column())
+        .set("refclassid", to.catalog())
+        .set("refobjid", to.oid())
+        .set("refobjsubid", to.column())
         .set("deptype", type);
   }
 
@@ -217,13 +212,11 @@ public final class PgDepend extends ListedTable {
       }
     }
     new ExtensionCatalog(database).addMembers(rows);
-    addDictionaries(rows, database);
-    database.types().forEach(type -> addParts(rows, type));
-    database.tables().forEach(table -> addRowTypes(rows, table));
+    addSearchObjects(rows, database);
+    database.tables().forEach(table -> addParts(rows, table));
     Stream.of(database.types(), database.tables(), RoutineRows.withOperators(database))
         .<Relation>flatMap(List::stream)
-        .flatMap(owner -> Definition.of(owner).stream())
-        .forEach(definition -> addReferences(rows, definition, database));
+        .forEach(relation -> addEdges(rows, relation, database));
     for (SequenceDescriptor sequence : database.sequences()) {
       if (sequence.ownerTableId() != 0) {
         rows.add()
