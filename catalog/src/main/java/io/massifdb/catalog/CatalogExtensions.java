@@ -15,12 +15,9 @@ import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.type.RowType;
-import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Says which extensions a database has, and what their objects are called there.
@@ -81,14 +78,6 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return CatalogNames.withImplicit(searchPath).contains(schema)
         ? ""
         : Quoting.identifier(schema) + ".";
-  }
-
-  /// The extensions whose types a type is made of.
-  public static Stream<Extension> of(SqlType type) {
-    RowType row = (type.isArray() ? type.elementType() : type).row();
-    return row != null
-        ? row.types().stream().flatMap(CatalogExtensions::of)
-        : Stream.ofNullable(Extension.of(type));
   }
 
   /// The configuration or dictionary of a user's that a name means, unless a built-in one does.

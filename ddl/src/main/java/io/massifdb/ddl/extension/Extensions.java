@@ -12,6 +12,7 @@ import io.massifdb.catalog.extension.InstalledExtension;
 import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.type.TypeDrops;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.extension.Extension;
@@ -190,6 +191,7 @@ public final class Extensions {
     for (String name : drop.names()) {
       change = change.then(drop(name, drop, context.with(change.catalog())));
     }
+    TypeDrops.requireNoLostFields(change.catalog(), Set.of(), context);
     return drop.cascade() ? Cascades.told(change, Set.of(), context) : change;
   }
 

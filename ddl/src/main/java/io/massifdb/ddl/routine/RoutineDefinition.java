@@ -82,8 +82,8 @@ final class RoutineDefinition {
         withResolvedBody((RoutineDescriptor) resolved, context), create.orReplace(), context);
   }
 
-  /// A body that the deparser cannot print stays as it is, and so does a faulty one: the session's
-  /// check tells what is wrong with that.
+  /// A body that the deparser cannot print stays as it is, and so does one that may call the
+  /// routine itself. The session checks those once the routine exists.
   private static RoutineDescriptor withResolvedBody(RoutineDescriptor routine, DdlContext context) {
     Deparser deparser = context.deparser();
     try {
@@ -92,8 +92,12 @@ final class RoutineDefinition {
                   || context.values().isActive(FormatFeature.RESOLVED_BODIES))
           ? routine.withBody(routine.body().resolved(deparser.stored(Definition.bodyOf(routine))))
           : routine;
-    } catch (SqlException _) {
+    } catch (SqlException e) {
       Work.checkpoint();
+      if (!e.state().equals(SqlState.FEATURE_NOT_SUPPORTED)
+          && !e.state().equals(SqlState.UNDEFINED_FUNCTION)) {
+        throw e;
+      }
       return routine;
     }
   }

@@ -15,6 +15,7 @@ import io.massifdb.ddl.table.ColumnChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RangeDefinition;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TypeChange;
@@ -39,7 +40,37 @@ public final class TypeDrops {
             .flatMap(name -> context.findType(name).stream())
             .map(TypeDescriptor::id)
             .collect(toSet());
+    requireNoLostFields(change.catalog(), asked, context);
     return drop.cascade() ? Cascades.told(change, asked, context) : change;
+  }
+
+  /**
+   * CASCADE drops a composite type as a whole where PostgreSQL drops one field. That must not cost
+   * a table the values of the other fields.
+   *
+   * @param asked the types that the statement names
+   * @param context before the change
+   */
+  public static void requireNoLostFields(
+      CatalogSnapshot after, Set<Long> asked, DdlContext context) {
+    for (TypeDescriptor type : context.catalog().types(context.databaseId())) {
+      if (!(type.type().user() instanceof RowType)
+          || asked.contains(type.id())
+          || after.relation(type.id()).isPresent()) {
+        continue;
+      }
+      for (TableDescriptor table : TypeUses.tables(type, context.catalog())) {
+        ColumnDescriptor column = visible(table, type.type());
+        if (column != null && after.table(table.id()).isPresent()) {
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "cannot drop a field of type %s because column %s of table %s uses the type"
+                  .formatted(type.name(), column.name(), table.name()),
+              null,
+              "Drop the column or change its type first.");
+        }
+      }
+    }
   }
 
   private static SchemaChange drop(TypeChange.Drop drop, SqlIdentifier name, DdlContext context) {

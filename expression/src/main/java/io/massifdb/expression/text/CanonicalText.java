@@ -53,9 +53,14 @@ public final class CanonicalText {
 
   /// The value as the session writes it.
   public static String shown(String text, SqlType type, EvaluationContext session) {
-    return namesObjects(type)
-        ? text
-        : TextFormat.format(TextParser.parse(text, type, session), type, session);
+    try {
+      return namesObjects(type)
+          ? text
+          : TextFormat.format(TextParser.parse(text, type, session), type, session);
+    } catch (SqlException _) {
+      // An earlier release may have stored an invalid constant, which must not stop a dump.
+      return text;
+    }
   }
 
   private static boolean namesObjects(SqlType type) {

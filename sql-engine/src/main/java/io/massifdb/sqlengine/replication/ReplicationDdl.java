@@ -18,6 +18,8 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlfrontend.deparse.DefinitionTree;
+import io.massifdb.sqlfrontend.tree.Expr;
 import org.jspecify.annotations.Nullable;
 
 /** Checks of DDL that need the cluster's version or the planner. */
@@ -28,7 +30,10 @@ public final class ReplicationDdl {
   /** Refuses what older nodes could not read, and row filters that may give changing answers. */
   public static void check(CatalogSnapshot before, CatalogSnapshot after, SqlServices services) {
     for (DescriptorChange change : after.changesSince(before)) {
-      String feature = newFeature(change.after());
+      String feature =
+          services.version().isActive(FormatFeature.CHANGE_STREAMS)
+              ? null
+              : newFeature(change.after());
       if (feature != null) {
         services.version().require(FormatFeature.CHANGE_STREAMS, feature);
       }
@@ -55,7 +60,10 @@ public final class ReplicationDdl {
   }
 
   private static boolean usesLsn(Relation relation) {
-    return Definition.of(relation).stream().anyMatch(it -> it.text().contains("::pg_lsn"))
+    return Definition.of(relation).stream()
+            .anyMatch(it ->
+                DefinitionTree.any(
+                    it, node -> node instanceof Expr.Cast cast && usesLsn(cast.type())))
         || (relation instanceof TypeDescriptor type && usesLsn(type.type()))
         || (relation instanceof TableDescriptor table
             && table.columns().stream().anyMatch(it -> usesLsn(it.type())));

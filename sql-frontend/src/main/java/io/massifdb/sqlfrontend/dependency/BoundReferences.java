@@ -120,11 +120,13 @@ final class BoundReferences {
           addNamed(name.text(), type.kind());
         }
       }
-      case FromItem.Functions it
-          when it.alias() instanceof FromItem.Alias alias
-              && !alias.types().isEmpty()
-              && resolutions.entry(it) instanceof RangeEntry entry ->
+      case FromItem.Functions it -> {
+        FromItem.Alias alias = it.alias();
+        RangeEntry entry = resolutions.entry(it);
+        if (alias != null && !alias.types().isEmpty() && entry != null) {
           entry.columns().forEach(column -> addType(TypeFactory.sqlType(column.type())));
+        }
+      }
       default -> {}
     }
   }
