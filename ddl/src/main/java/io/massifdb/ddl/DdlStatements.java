@@ -14,6 +14,7 @@ import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.Grants;
+import io.massifdb.ddl.grant.OwnerGrants;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.partition.PartitionedTables;
 import io.massifdb.ddl.role.LoginOptions;
@@ -163,9 +164,15 @@ public final class DdlStatements {
     return DefaultGrants.alter(statement, context);
   }
 
-  /** What a definition leads to, with what new objects are granted from the start. */
+  /**
+   * What a definition leads to, with the default grants of new objects and the grants of new
+   * owners.
+   */
   public static SchemaChange withDefaultGrants(SchemaChange change, DdlContext context) {
-    return change.then(SchemaChange.of(DefaultGrants.applied(context, change.catalog())));
+    return change.then(
+        SchemaChange.of(
+            DefaultGrants.applied(
+                context, OwnerGrants.handedOver(context.catalog(), change.catalog()))));
   }
 
   public static SchemaChange grantRole(Statement.GrantRole statement, DdlContext context) {

@@ -1,0 +1,96 @@
+package io.massifdb.ddl.grant;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.ClusterDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.expression.collect.Each;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// When an object changes hands, the new owner replaces the former one as grantee and as grantor,
+/// as in PostgreSQL. The former owner would else keep what it was once granted.
+public final class OwnerGrants {
+  private OwnerGrants() {}
+
+  /// The catalog after any DDL, with the privileges of the objects that changed hands adapted.
+  public static CatalogSnapshot handedOver(CatalogSnapshot before, CatalogSnapshot after) {
+    CatalogSnapshot result = after;
+    for (DescriptorChange each : after.changesSince(before)) {
+      Descriptor old = each.before();
+      Descriptor now = each.after();
+      if (old != null && now != null && !owner(old).equals(owner(now))) {
+        Set<Long> owners = new HashSet<>();
+        before.role(owner(old)).ifPresent(it -> owners.add(it.id()));
+        RoleDescriptor heir = after.role(owner(now)).orElse(null);
+        if (heir != null) {
+          owners.add(heir.id());
+        }
+        result =
+            result.with(new DescriptorChange(now, changed(now, held -> moved(held, owners, heir))));
+      }
+    }
+    return result;
+  }
+
+  /// @param owners the ids of the former and the new owner
+  private static List<Privilege> moved(
+      List<Privilege> held, Set<Long> owners, @Nullable RoleDescriptor heir) {
+    List<Privilege> moved = List.of();
+    List<Privilege> regained = new ArrayList<>();
+    for (Privilege it : held) {
+      long grantor = owners.contains(it.grantorId()) ? Privilege.PUBLIC : it.grantorId();
+      long grantee = it.roleId();
+      if (owners.contains(grantee)) {
+        if (heir == null) {
+          continue;
+        }
+        if (grantor == Privilege.PUBLIC && it.columnId() == 0) {
+          regained.add(Privilege.revokedFromOwner(it.name()));
+          continue; // ownership covers it
+        }
+        grantee = heir.id();
+      }
+      moved =
+          Privilege.with(
+              moved, new Privilege(grantee, it.name(), it.columnId(), it.grantable(), grantor));
+    }
+    return Each.filter(moved, it -> !regained.contains(it));
+  }
+
+  private static String owner(Descriptor object) {
+    return switch (object) {
+      case Relation it -> it.owner();
+      case SchemaDescriptor it -> it.owner();
+      case DatabaseDescriptor it -> it.owner();
+      case RoleDescriptor _, ClusterDescriptor _ -> "";
+    };
+  }
+
+  private static Descriptor changed(Descriptor object, UnaryOperator<List<Privilege>> change) {
+    return switch (object) {
+      case TableDescriptor it ->
+          it.withProperties(
+              it.properties().withPrivileges(change.apply(it.properties().privileges())));
+      case SequenceDescriptor it -> it.withPrivileges(change.apply(it.privileges()));
+      case RoutineDescriptor it -> it.withPrivileges(change.apply(it.privileges()));
+      case TypeDescriptor it -> it.withPrivileges(change.apply(it.privileges()));
+      case SchemaDescriptor it -> it.withPrivileges(change.apply(it.privileges()));
+      case DatabaseDescriptor it -> it.withPrivileges(change.apply(it.privileges()));
+      case RoleDescriptor _, ClusterDescriptor _ -> object;
+    };
+  }
+}
