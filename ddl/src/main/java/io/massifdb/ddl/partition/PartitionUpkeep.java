@@ -89,6 +89,9 @@ public final class PartitionUpkeep {
     }
     for (IndexDescriptor index : PartitionIndexes.of(table)) {
       if (!has(old, index.oid()) && !only) {
+        if (index.excludes()) {
+          PartitionIndexes.requireKeyColumns(table, index);
+        }
         change = change.then(PartitionIndexes.extend(table, index, context.with(change.catalog())));
       }
     }

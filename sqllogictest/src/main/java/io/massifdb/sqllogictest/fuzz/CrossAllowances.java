@@ -33,12 +33,19 @@ final class CrossAllowances {
   }
 
   /// Names the reason why MassifDB need not fail as PostgreSQL did.
-  static Optional<String> otherError(Outcome expected, Outcome actual) {
+  static Optional<String> otherError(String sql, Outcome expected, Outcome actual) {
     // This happens only in a transaction block, which the case then rolls back in both servers.
     if (expected instanceof Failure pending
         && pending.message().contains("has pending trigger events")
         && !(actual instanceof Failure other && other.state().matches("(XX|08|57).*"))) {
       return Optional.of("PostgreSQL refuses DDL while deferred checks are pending");
+    }
+    if (sql.matches("(CREATE|ALTER|DROP) .*")
+        && expected instanceof Failure first
+        && actual instanceof Failure second
+        && isInvalidDdl(first)
+        && isInvalidDdl(second)) {
+      return Optional.of("both refuse DDL, with " + first.state() + " and " + second.state());
     }
     // A statement that breaks several rules may report any of them.
     return expected instanceof Failure first
@@ -47,6 +54,11 @@ final class CrossAllowances {
             && concernsARow(second)
         ? Optional.of("both refuse a row, with " + first.state() + " and " + second.state())
         : Optional.empty();
+  }
+
+  /// The role lacks a right, or an object is missing or of another kind. Often both hold.
+  private static boolean isInvalidDdl(Failure failure) {
+    return failure.state().startsWith("42") && !failure.state().equals("42601");
   }
 
   private static boolean concernsARow(Failure failure) {

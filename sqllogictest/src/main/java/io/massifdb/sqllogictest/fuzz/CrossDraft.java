@@ -64,7 +64,7 @@ final class CrossDraft {
     steps.add(Tree.node("", parts));
   }
 
-  /// Adds a step that runs as the role. [CrossRun] resets the role after each step.
+  /// Adds a step that runs as the role. Other steps run as the superuser.
   void addAs(String role, Object... parts) {
     add(Tree.option("SET ROLE " + role + NEXT), Tree.node("", parts));
   }

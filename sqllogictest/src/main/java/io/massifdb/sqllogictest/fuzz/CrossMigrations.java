@@ -210,7 +210,8 @@ final class CrossMigrations {
     CrossTable other = draft.table();
     String swap =
         other.equals(table)
-            ? "ALTER TABLE %1$s RENAME u TO spare; ALTER TABLE %1$s RENAME spare TO u;"
+            ? "ALTER TABLE %1$s RENAME u TO spare; ALTER TABLE %1$s RENAME refk TO u;"
+                + " ALTER TABLE %1$s RENAME spare TO refk;"
             : "ALTER TABLE %1$s RENAME TO spare; ALTER TABLE %2$s RENAME TO %1$s;"
                 + " ALTER TABLE spare RENAME TO %2$s;";
     return "DO $$ BEGIN " + swap.formatted(table.name, other.name) + " END $$";

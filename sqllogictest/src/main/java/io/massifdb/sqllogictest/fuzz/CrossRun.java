@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 /// Plays one case in a new database of each server, up to its first difference.
 final class CrossRun {
+  private static final String SUPERUSER = "RESET ROLE";
   private static final Case EXACT = Case.query(Tree.word(""), false, false, false);
 
   /// @param steps the steps up to the difference
@@ -30,6 +31,9 @@ final class CrossRun {
   private boolean hasSequences;
   private boolean inTransaction;
   private int sequencePosition;
+
+  /// The statement that has set the present role.
+  private String role = SUPERUSER;
 
   /// @param count receives a label for each statement and each allowed difference
   CrossRun(CrossServers servers, Consumer<String> count) {
@@ -81,6 +85,7 @@ final class CrossRun {
 
   /// Returns whether the step may have changed something.
   private boolean step(String text) throws CrossDifference {
+    assume(text.startsWith("SET ROLE") ? text.substring(0, text.indexOf(';')) : SUPERUSER);
     if (text.startsWith("BACKUP")) {
       backup.take(text);
     } else if (text.startsWith("CREATE PUBLICATION")) {
@@ -101,9 +106,16 @@ final class CrossRun {
           "MassifDB",
           CrossDump.lines(servers.pgDump(), servers.massif(), DATABASE));
     } else {
-      return statements(text);
+      return statements(text.replaceFirst("^SET ROLE .*\n", ""));
     }
     return true;
+  }
+
+  private void assume(String wanted) throws CrossDifference {
+    if (!role.equals(wanted)) {
+      requireOfBoth(wanted);
+      role = wanted;
+    }
   }
 
   private boolean statements(String text) throws CrossDifference {
@@ -113,36 +125,29 @@ final class CrossRun {
     for (String sql : text.split(CrossDraft.NEXT, -1)) {
       boolean ends = sql.equals("COMMIT") || sql.equals("ROLLBACK");
       inTransaction = sql.startsWith("BEGIN") || (inTransaction && !ends);
-      if (sql.startsWith("SET ROLE")) {
-        requireOfBoth(sql);
-      } else if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
+      if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
         boolean succeeded = compare(failed && ends ? "ROLLBACK" : sql);
         changed |= succeeded && !sql.matches("SELECT .* FROM .*");
         if (failed && succeeded && inTransaction) {
-          alignSequences(text);
+          alignSequences();
           failed = false;
         }
         failed |= !succeeded;
       }
     }
-    if (text.startsWith("SET ROLE")) {
-      requireOfBoth("RESET ROLE");
-    }
+
     if (failed) {
-      alignSequences("");
+      alignSequences();
     }
     return changed && !(failed && text.endsWith("COMMIT"));
   }
 
   /// Neither server promises how many numbers a failed statement has drawn.
-  private void alignSequences(String openStep) throws CrossDifference {
+  private void alignSequences() throws CrossDifference {
     if (hasSequences) {
       sequencePosition += 1000;
       String align = "SELECT count(setval(seqrelid, " + sequencePosition + ")) FROM pg_sequence";
-      requireOfBoth(
-          openStep.startsWith("SET ROLE")
-              ? "RESET ROLE; " + align + "; " + openStep.substring(0, openStep.indexOf(';'))
-              : align);
+      requireOfBoth(role.equals(SUPERUSER) ? align : String.join("; ", SUPERUSER, align, role));
     }
   }
 
@@ -162,7 +167,7 @@ final class CrossRun {
     if (Comparison.compare(
             withoutModifiers(first), withoutModifiers(second), sql.startsWith("INSERT"), EXACT)
         instanceof Verdict.Different(String kind)) {
-      Optional<String> why = CrossAllowances.otherError(first, second);
+      Optional<String> why = CrossAllowances.otherError(sql, first, second);
       if (kind.equals("rows")
           && first instanceof Outcome.Rows one
           && second instanceof Outcome.Rows other) {
@@ -205,6 +210,7 @@ final class CrossRun {
 
   /// Returns the tables. Temporary objects go first, since no dump or backup has them.
   private List<String> compareRows() throws CrossDifference {
+    assume(SUPERUSER);
     requireOfBoth("DISCARD TEMP");
     List<String> tables = CrossContents.tables(expected);
     requireEqual("tables", "PostgreSQL", tables, "MassifDB", CrossContents.tables(actual));

@@ -177,7 +177,9 @@ final class CrossStatements {
     String target = target(table);
     String column =
         choices.percent(30) ? choices.any("k", "flag", "id") : choices.of(CrossTable.COLUMNS);
-    String computed = choices.any("n = n + k", "pos = pos + 1", "pos = 29 - pos", "who = DEFAULT");
+    // Through a view, DEFAULT means NULL in PostgreSQL and the table's default in MassifDB.
+    String who = table.views.contains(target) ? "who = CURRENT_USER" : "who = DEFAULT";
+    String computed = choices.any("n = n + k", "pos = pos + 1", "pos = 29 - pos", who);
     boolean constant = choices.percent(75);
     Supplier<String> filter = filter(table, constant ? 65 : 25);
     boolean all = choices.percent(8);

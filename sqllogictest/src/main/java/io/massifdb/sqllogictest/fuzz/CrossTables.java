@@ -210,6 +210,7 @@ final class CrossTables {
       case 0 -> {
         statements.add(create + " PARTITION BY RANGE (" + table.partitionKey.getFirst() + ")");
         statements.add("CREATE TABLE " + name + "_all PARTITION OF " + name + " DEFAULT");
+        statements.add("GRANT TRUNCATE ON " + name + "_all TO PUBLIC");
         statements.add("ALTER TABLE " + name + "_all OWNER TO " + table.owner);
       }
       case 1, 2 -> {
@@ -222,6 +223,9 @@ final class CrossTables {
       }
       default -> statements.add(create);
     }
+    // For TRUNCATE CASCADE, only PostgreSQL asks for the privilege on a referring table's
+    // partitions.
+    statements.add("GRANT " + choices.any("TRUNCATE", "ALL") + " ON " + name + " TO PUBLIC");
     return Tree.node(
         "",
         String.join(NEXT, statements),
