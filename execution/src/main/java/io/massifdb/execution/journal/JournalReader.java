@@ -14,7 +14,7 @@ public final class JournalReader {
     if (part[0] != JournalStep.LAST) {
       return null;
     }
-    JournalEntry entry = JournalEntry.decode(parts.toByteArray());
+    JournalEntry entry = JournalCodec.decode(parts.toByteArray());
     parts.reset();
     return entry;
   }

@@ -38,7 +38,7 @@ public final class JournalStep {
 
   public void write(long tableId, JournalEntry entry) {
     byte[] prefix = KeyCodec.tablePrefix(tableId);
-    byte[] bytes = entry.encode();
+    byte[] bytes = JournalCodec.encode(entry);
     int from = 0;
     do {
       int length = Math.min(PART_BYTES, bytes.length - from);

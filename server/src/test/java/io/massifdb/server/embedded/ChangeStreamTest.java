@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.LogSequenceNumber;
@@ -328,7 +328,8 @@ class ChangeStreamTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.long", matches = "true")
+  @Tag("long")
+  @Tag("streams")
   void aClientThatDoesNotReadIsDisconnected() throws Exception {
     createSlot();
     run(admin, "INSERT INTO t SELECT g, repeat('x', 100000) FROM generate_series(1, 150) g");
