@@ -1,12 +1,16 @@
 package io.massifdb.planner.dml;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.layout.IndexExpression;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.QueryPlanner;
@@ -44,7 +48,11 @@ public final class IndexedLayouts {
               && (table.indexes().isEmpty() || !OlderNodes.know(FormatFeature.COMPUTED_INDEX_KEYS));
       expressions.add(
           new IndexExpression(
-              layout.ordinal(column.id()), value, stored, forAllRows, isRepeatable(value)));
+              layout.ordinal(column.id()),
+              value,
+              stored,
+              forAllRows,
+              isRepeatable(value) && !namesReplaceable(table, column, queries.catalog())));
     }
     return layout.with(layout.secondaries(), expressions);
   }
@@ -54,6 +62,17 @@ public final class IndexedLayouts {
   private static boolean isRepeatable(Expression value) {
     return ExpressionTree.isPushable(value)
         && !ExpressionTree.any(value, IndexedLayouts::mayChange);
+  }
+
+  /// The definition decides, because the planned expression no longer shows an inlined routine. The
+  /// values of an enum keep their meaning.
+  private static boolean namesReplaceable(
+      TableDescriptor table, ColumnDescriptor column, CatalogSnapshot catalog) {
+    return Definition.of(table, column.id()).references().stream()
+        .filter(it -> it.objectId() != table.id())
+        .flatMap(it -> catalog.relation(it.objectId()).stream())
+        .anyMatch(
+            it -> !(it instanceof TypeDescriptor type && type.type().user() instanceof EnumType));
   }
 
   private static boolean mayChange(Expression node) {
