@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
@@ -38,7 +39,8 @@ public final class BitFunctions {
         "bit_count(bit) int8", (a, _) -> digits(a, 0).chars().filter(c -> c == '1').count());
     registry.strict(
         "position(bit,bit) int4",
-        (a, _) -> digits(a, 0).isEmpty() ? 0 : digits(a, 0).indexOf(digits(a, 1)) + 1L);
+        (a, _) ->
+            digits(a, 0).isEmpty() ? 0 : LongTexts.indexOf(digits(a, 0), digits(a, 1), 0) + 1L);
     registry.strict("substring(bit,int4,int4=) bit", (a, _) -> substring(a));
     registry.strict("overlay(bit,bit,int4,int4=) bit", (a, _) -> overlay(a));
     registry.strict(

@@ -7,6 +7,7 @@ import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.DataType;
@@ -26,6 +27,7 @@ public final class BitType implements DataType, KeyOrder {
     int bytes = (digits.length() + 7) / 8;
     byte[] datum = new byte[bytes + 1];
     for (int i = 0; i < digits.length(); i++) {
+      LongLoop.turn(i);
       if (digits.charAt(i) == '1') {
         datum[i / 8] |= (byte) (0x80 >> (i % 8));
       }
@@ -44,6 +46,7 @@ public final class BitType implements DataType, KeyOrder {
     Headroom.require(16L * datum.length);
     byte[] digits = new byte[length(datum)];
     for (int i = 0; i < digits.length; i++) {
+      LongLoop.turn(i);
       digits[i] = (byte) ('0' + ((datum[i / 8] >> (7 - i % 8)) & 1));
     }
     return new String(digits, StandardCharsets.ISO_8859_1);
@@ -53,8 +56,10 @@ public final class BitType implements DataType, KeyOrder {
   public Object parse(String text, SqlType type, EvaluationContext context) {
     char first = text.isEmpty() ? 0 : Character.toLowerCase(text.charAt(0));
     int radix = first == 'x' ? 16 : 2;
+    Headroom.require((radix == 2 ? 3L : 12L) * text.length());
     StringBuilder digits = new StringBuilder();
     for (int i = first == 'x' || first == 'b' ? 1 : 0; i < text.length(); i++) {
+      LongLoop.turn(i);
       int point = text.codePointAt(i);
       int digit = point < 128 ? Character.digit(point, radix) : -1;
       if (digit < 0) {
@@ -109,8 +114,10 @@ public final class BitType implements DataType, KeyOrder {
       Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
     if (value instanceof Long number) {
       int length = Math.max(1, to.precision());
+      Headroom.require(2L * length);
       StringBuilder digits = new StringBuilder(length);
       for (int bit = length - 1; bit >= 0; bit--) {
+        LongLoop.turn(bit);
         digits.append((number >> Math.min(bit, 63)) & 1);
       }
       return datum(digits);

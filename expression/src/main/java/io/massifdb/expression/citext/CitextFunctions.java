@@ -5,6 +5,8 @@ import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.type.Comparisons;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,7 +36,7 @@ public final class CitextFunctions {
             ofText("strpos(text,text)").call(new Object[] {folded(a, 0), folded(a, 1)}, site));
     registry.strict(
         "replace(citext,citext,citext) text",
-        (a, _) -> String.join(Arguments.text(a, 2), parts(a)));
+        (a, _) -> LongTexts.join(Arguments.text(a, 2), parts(a)));
     registry.strict(
         "split_part(citext,citext,int4) text",
         (a, _) -> {
@@ -91,9 +93,10 @@ public final class CitextFunctions {
     String separator = folded(a, 1);
     List<String> parts = new ArrayList<>();
     int from = 0;
-    for (int at = lower.indexOf(separator);
+    for (int at = LongTexts.indexOf(lower, separator, 0);
         at >= 0 && !separator.isEmpty();
-        at = lower.indexOf(separator, from)) {
+        at = LongTexts.indexOf(lower, separator, from)) {
+      LongLoop.turn(parts.size());
       parts.add(text.substring(from, at));
       from = at + separator.length();
     }

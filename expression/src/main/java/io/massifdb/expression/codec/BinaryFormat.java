@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.json.JsonPathParser;
 import io.massifdb.expression.function.json.JsonPathText;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.Casts;
@@ -386,6 +387,7 @@ public final class BinaryFormat {
     }
     List<@Nullable Object> values = new ArrayList<>();
     for (int i = 0; i < count; i++) {
+      LongLoop.turn(i);
       values.add(readElement(in, type.elementType(), encoding));
     }
     return count == 0

@@ -23,12 +23,20 @@ final class PasswordHashes {
   /// The library cannot be interrupted, and each step doubles its time.
   private static final int COST_MAX = 16;
 
+  /// The hash reads the password about two thousand times, and cannot be cancelled.
+  private static final int MD5_BYTES_MAX = 1 << 16;
+
   private PasswordHashes() {}
 
   static String crypt(String password, String salt) {
     byte[] bytes = password.getBytes(UTF_8);
     if (salt.startsWith("$2")) {
       return bcrypt(bytes, salt);
+    }
+    if (salt.startsWith("$1$") && bytes.length > MD5_BYTES_MAX) {
+      throw new SqlException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "a password for an MD5 hash can have at most " + MD5_BYTES_MAX + " bytes");
     }
     if (salt.startsWith("_")) {
       throw extendedDes();

@@ -4,6 +4,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Rows;
@@ -53,7 +54,22 @@ final class CallNode extends CompiledExpression {
     context.checkCancelled();
     return sawNull && function.isStrict()
         ? null
-        : code.call(values, new Function.CallSite(context, types, type(), 1));
+        : call(values, new Function.CallSite(context, types, type(), 1));
+  }
+
+  /// Makes sure of room for a result twice as long as the arguments. A function that can need more
+  /// asks for it by itself.
+  private @Nullable Object call(@Nullable Object[] values, Function.CallSite site) {
+    long length = 0;
+    for (Object value : values) {
+      if (value instanceof String text) {
+        length += text.length();
+      } else if (value instanceof byte[] bytes) {
+        length += bytes.length;
+      }
+    }
+    Headroom.require(2 * length);
+    return code.call(values, site);
   }
 
   @Override
@@ -79,7 +95,7 @@ final class CallNode extends CompiledExpression {
         values[a] = vectors[a].get(row);
         sawNull |= values[a] == null;
       }
-      result.set(row, strict && sawNull ? null : code.call(values, site));
+      result.set(row, strict && sawNull ? null : call(values, site));
     }
     return result;
   }

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// LIKE and NOT LIKE with a constant pattern whose only wildcard is `%`: its pieces are looked for
 /// in the bytes, since no character of UTF-8 begins within another one.
 final class LikeKernel extends CompiledExpression {
+  /// The search here cannot be cancelled, and takes longer with a longer pattern.
+  private static final int PATTERN_LENGTH_MAX = 256;
+
   private final CompiledExpression text;
   private final byte[][] pieces;
   private final boolean inverted;
@@ -35,6 +38,7 @@ final class LikeKernel extends CompiledExpression {
         || text.type().kind() == TypeKind.CITEXT
         || !(call.arguments().get(1) instanceof Expression.Constant constant)
         || !(constant.value() instanceof String pattern)
+        || pattern.length() > PATTERN_LENGTH_MAX
         || pattern.indexOf('_') >= 0
         || pattern.indexOf('\\') >= 0) {
       return null;

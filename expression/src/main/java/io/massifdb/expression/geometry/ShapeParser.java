@@ -11,6 +11,7 @@ import io.massifdb.expression.geometry.Shape.Point;
 import io.massifdb.expression.geometry.Shape.Polygon;
 import io.massifdb.expression.geometry.Shape.Segment;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -20,6 +21,8 @@ import java.util.List;
 /// Reads the text forms of the geometric types, in which most parentheses may be left out.
 final class ShapeParser {
   private final String text;
+  private final LongLoop loop = new LongLoop();
+
   private final SqlType type;
   private int at;
   private boolean open;
@@ -107,7 +110,7 @@ final class ShapeParser {
   private double number() {
     int start = at;
     while (at < text.length() && ",()[]{}<>".indexOf(text.charAt(at)) < 0) {
-      at++;
+      LongLoop.turn(at++);
     }
     try {
       return (Double)
@@ -126,6 +129,7 @@ final class ShapeParser {
   }
 
   private char peek() {
+    loop.turn();
     while (at < text.length() && TextParser.isSpace(text.charAt(at))) {
       at++;
     }

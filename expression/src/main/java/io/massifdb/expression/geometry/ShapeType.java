@@ -5,7 +5,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.geometry.Shape.Box;
 import io.massifdb.expression.geometry.Shape.Circle;
@@ -15,6 +14,7 @@ import io.massifdb.expression.geometry.Shape.Point;
 import io.massifdb.expression.geometry.Shape.Polygon;
 import io.massifdb.expression.geometry.Shape.Segment;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.Casts;
@@ -56,7 +56,8 @@ public final class ShapeType implements DataType {
   private static String text(List<Point> points, EvaluationContext context) {
     return String.join(
         ",",
-        Each.map(points, it -> "(" + text(it.x(), context) + "," + text(it.y(), context) + ")"));
+        LongLoop.map(
+            points, it -> "(" + text(it.x(), context) + "," + text(it.y(), context) + ")"));
   }
 
   private static String text(double number, EvaluationContext context) {
@@ -146,6 +147,7 @@ public final class ShapeType implements DataType {
     Headroom.require(64L * corners);
     List<Point> points = new ArrayList<>();
     for (int i = 0; i < corners; i++) {
+      LongLoop.turn(i);
       double angle = 2 * Math.PI / corners * i;
       points.add(
           circle

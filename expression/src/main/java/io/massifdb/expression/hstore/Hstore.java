@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.value.ArrayValue;
@@ -72,6 +73,7 @@ public final class Hstore {
   static Map<String, @Nullable String> read(ByteReader in, TextEncoding encoding) {
     Map<String, @Nullable String> pairs = new LinkedHashMap<>();
     for (int count = in.readInt(); count > 0; count--) {
+      LongLoop.turn(count);
       add(pairs, readText(in, encoding), readText(in, encoding));
     }
     return pairs;
@@ -84,7 +86,9 @@ public final class Hstore {
 
   static void write(ByteWriter out, Map<String, @Nullable String> pairs, TextEncoding encoding) {
     out.writeInt(pairs.size());
-    for (String key : pairs.keySet().stream().sorted(ORDER).toList()) {
+    LongLoop loop = new LongLoop();
+    for (String key : pairs.keySet().stream().sorted(LongLoop.comparing(ORDER)).toList()) {
+      loop.turn();
       writeText(out, key, encoding);
       writeText(out, pairs.get(key), encoding);
     }
@@ -99,8 +103,10 @@ public final class Hstore {
   /// @param loose whether what looks like a number or a truth value becomes one
   public static String json(byte[] datum, boolean loose) {
     StringBuilder out = new StringBuilder("{");
+    LongLoop loop = new LongLoop();
     of(datum)
         .forEach((key, value) -> {
+          loop.turn();
           JsonText.quote(out.append(out.length() > 1 ? ", " : ""), key);
           out.append(": ");
           if (value == null

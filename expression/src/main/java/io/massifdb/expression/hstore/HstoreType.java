@@ -5,7 +5,10 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.regex.SearchedText;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.DataType;
@@ -15,7 +18,6 @@ import io.massifdb.expression.value.ArrayValue;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,7 @@ public final class HstoreType implements DataType {
   public Object parse(String text, SqlType type, EvaluationContext context) {
     Map<String, @Nullable String> pairs = new HashMap<>();
     int end = 0;
-    for (Matcher it = PAIR.matcher(text); it.find(); end = it.end()) {
+    for (Matcher it = PAIR.matcher(SearchedText.of(text)); it.find(); end = it.end()) {
       Hstore.add(pairs, word(it, 1), "null".equalsIgnoreCase(it.group(4)) ? null : word(it, 3));
     }
     if (!text.substring(end).isBlank()) {
@@ -48,16 +50,21 @@ public final class HstoreType implements DataType {
 
   private static String word(Matcher pair, int quoted) {
     return ESCAPED
-        .matcher(Objects.requireNonNullElse(pair.group(quoted), pair.group(quoted + 1)))
+        .matcher(
+            SearchedText.of(Objects.requireNonNullElse(pair.group(quoted), pair.group(quoted + 1))))
         .replaceAll("$1");
   }
 
   @Override
   public String format(Object value, SqlType type, EvaluationContext context) {
-    StringJoiner text = new StringJoiner(", ");
-    Hstore.of((byte[]) value)
-        .forEach((key, it) -> text.add(quoted(key) + "=>" + (it == null ? "NULL" : quoted(it))));
-    return text.toString();
+    return LongTexts.join(
+        ", ",
+        LongLoop.map(
+            Hstore.of((byte[]) value).entrySet(),
+            it ->
+                quoted(it.getKey())
+                    + "=>"
+                    + (it.getValue() == null ? "NULL" : quoted(it.getValue()))));
   }
 
   private static String quoted(String text) {

@@ -4,6 +4,9 @@ import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.regex.SearchedText;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -26,6 +29,7 @@ sealed interface LabelQuery {
   }
 
   default boolean matches(List<String> labels) {
+    Work.checkpoint();
     return switch (this) {
       case Word it -> Each.any(labels, it.pattern()::matches);
       case Not it -> !it.operand().matches(labels);
@@ -43,7 +47,7 @@ sealed interface LabelQuery {
               ? "!" + it.operand().text(true)
               : "!( " + it.operand().text(true) + " )";
       case Chain it when it.all() ->
-          String.join(" & ", Each.map(it.operands(), each -> each.text(false)));
+          String.join(" & ", LongLoop.map(it.operands(), each -> each.text(false)));
       case Chain it -> {
         int inner = it.operands().size() - 2;
         List<String> texts = Each.map(it.operands(), each -> each.text(false));
@@ -60,6 +64,7 @@ sealed interface LabelQuery {
   /// Reads one query.
   final class Reader {
     private final String text;
+    private final LongLoop loop = new LongLoop();
     private int at;
 
     private Reader(String text) {
@@ -71,8 +76,9 @@ sealed interface LabelQuery {
     }
 
     private boolean accept(String symbol) {
+      loop.turn();
       while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-        at++;
+        LongLoop.turn(at++);
       }
       boolean found = text.startsWith(symbol, at);
       at += found ? 1 : 0;
@@ -103,7 +109,8 @@ sealed interface LabelQuery {
         }
         return inner;
       }
-      Matcher word = LabelPattern.WITH_FLAGS.matcher(text).region(at, text.length());
+      Matcher word =
+          LabelPattern.WITH_FLAGS.matcher(SearchedText.of(text)).region(at, text.length());
       if (!word.lookingAt()) {
         throw syntaxError();
       }

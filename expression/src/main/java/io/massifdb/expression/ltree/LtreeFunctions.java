@@ -11,7 +11,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.ArrayValue;
-import java.util.Collections;
+import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
@@ -113,6 +113,7 @@ public final class LtreeFunctions {
   }
 
   private static boolean isAncestor(String above, String below) {
+    Work.checkpoint();
     return above.isEmpty() || (below + '.').startsWith(above + '.');
   }
 
@@ -138,11 +139,14 @@ public final class LtreeFunctions {
     List<String> labels = labels(text(a, 0));
     long offset = a.length > 2 ? integer(a, 2) : 0;
     int from = Math.clamp(offset < 0 ? labels.size() + offset : offset, 0, labels.size());
-    int found =
-        text(a, 1).isEmpty()
-            ? -1
-            : Collections.indexOfSubList(labels.subList(from, labels.size()), labels(text(a, 1)));
-    return found < 0 ? -1 : from + found;
+    List<String> wanted = labels(text(a, 1));
+    for (int at = from; !wanted.isEmpty() && at + wanted.size() <= labels.size(); at++) {
+      Work.checkpoint();
+      if (labels.subList(at, at + wanted.size()).equals(wanted)) {
+        return at;
+      }
+    }
+    return -1;
   }
 
   /// The longest path that is above all of them, and none of them.
@@ -153,6 +157,7 @@ public final class LtreeFunctions {
     List<String> first = labels(paths.getFirst());
     int shared = first.size();
     for (String path : paths) {
+      Work.checkpoint();
       List<String> labels = labels(path);
       int same = 0;
       while (same < Math.min(shared, labels.size() - 1)

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
@@ -31,7 +32,12 @@ public final class LtreeType implements DataType {
   }
 
   public static DataType lquery() {
-    return new LtreeType(it -> PathPattern.parse(it).toString(), false);
+    return new LtreeType(
+        it -> {
+          requireLevels(it, "lquery items");
+          return PathPattern.parse(it).toString();
+        },
+        false);
   }
 
   public static DataType ltxtquery() {
@@ -42,15 +48,25 @@ public final class LtreeType implements DataType {
     return path.isEmpty() ? List.of() : List.of(path.split("\\.", -1));
   }
 
-  static String path(String text) {
-    List<String> labels = labels(text);
-    if (labels.size() > PathPattern.LEVELS_MAX) {
+  /// Counts the levels of a path or a pattern before they are taken apart.
+  static void requireLevels(String text, String what) {
+    int levels = 1;
+    for (int at = text.indexOf('.'); at >= 0; at = text.indexOf('.', at + 1)) {
+      LongLoop.turn(levels++);
+    }
+    if (levels > PathPattern.LEVELS_MAX) {
       throw new SqlException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
-          "number of ltree labels (" + labels.size() + ") exceeds the maximum allowed (65535)");
+          "number of " + what + " (" + levels + ") exceeds the maximum allowed (65535)");
     }
+  }
+
+  static String path(String text) {
+    requireLevels(text, "ltree labels");
+    LongLoop loop = new LongLoop();
     int start = 0;
-    for (String label : labels) {
+    for (String label : labels(text)) {
+      loop.turn();
       Matcher matcher = LABEL.matcher(LabelPattern.checked(label));
       int valid = matcher.lookingAt() ? matcher.end() : 0;
       if (valid == 0 || valid < label.length()) {

@@ -3,6 +3,9 @@ package io.massifdb.expression.ltree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.regex.SearchedText;
+import io.massifdb.expression.function.string.StringFunctions;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.kvapi.admission.Work;
 import java.util.BitSet;
 import java.util.List;
@@ -19,6 +22,7 @@ record PathPattern(List<Level> levels) {
   /// @param counted whether the numbers were written
   record Level(List<LabelPattern> variants, boolean negated, int least, int most, boolean counted) {
     boolean takes(String label) {
+      Work.checkpoint();
       return variants.isEmpty() || Each.any(variants, it -> it.matches(label)) != negated;
     }
 
@@ -31,13 +35,13 @@ record PathPattern(List<Level> levels) {
       return variants.isEmpty()
           ? "*" + (range.equals(",") ? "" : "{" + range + "}")
           : (negated ? "!" : "")
-              + String.join("|", Each.map(variants, LabelPattern::toString))
+              + String.join("|", LongLoop.map(variants, LabelPattern::toString))
               + (counted ? "{" + range + "}" : "");
     }
   }
 
   static PathPattern parse(String text) {
-    return new PathPattern(Each.map(List.of(text.split("\\.", -1)), PathPattern::level));
+    return new PathPattern(LongLoop.map(StringFunctions.split(text, "."), PathPattern::level));
   }
 
   private static Level level(String text) {
@@ -46,8 +50,8 @@ record PathPattern(List<Level> levels) {
     List<LabelPattern> variants =
         star
             ? List.of()
-            : Each.map(
-                List.of(it.group(2).split("\\|", -1)),
+            : LongLoop.map(
+                StringFunctions.split(it.group(2), "|"),
                 each -> LabelPattern.of(matched(LabelPattern.WITH_FLAGS, each)));
     boolean negated = "!".equals(it.group(1));
     if (it.group(3) == null) {
@@ -68,7 +72,7 @@ record PathPattern(List<Level> levels) {
   }
 
   private static Matcher matched(Pattern pattern, String text) {
-    Matcher matcher = pattern.matcher(text);
+    Matcher matcher = pattern.matcher(SearchedText.of(text));
     if (!matcher.matches()) {
       throw new SqlException(SqlState.SYNTAX_ERROR, "lquery syntax error at \"" + text + "\"");
     }
@@ -99,6 +103,6 @@ record PathPattern(List<Level> levels) {
 
   @Override
   public String toString() {
-    return String.join(".", Each.map(levels, Level::toString));
+    return String.join(".", LongLoop.map(levels, Level::toString));
   }
 }

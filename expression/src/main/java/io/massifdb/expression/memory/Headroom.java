@@ -5,7 +5,9 @@ import io.massifdb.expression.SqlState;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Keeps a part of the heap free of values that no [MemoryAccount] sees: what a function builds,
 /// and the batch that is under way. A heap that runs out fails whichever thread allocates next,
@@ -14,7 +16,7 @@ import java.util.List;
 ///
 /// It goes by what has survived a collection, and has the garbage collected before it refuses.
 public final class Headroom {
-  /// Less than this is not worth a look.
+  /// Less than this is not worth a look of its own.
   private static final int LARGE_BYTES = 256 << 10;
 
   /// What a small object with its reference is taken to cost.
@@ -24,13 +26,26 @@ public final class Headroom {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
   private static final long RESERVE_BYTES = Math.min(HEAP_BYTES / 5, 256L << 20);
 
+  /// Requests from this size on add up to a look, since a batch or a recursion makes thousands.
+  private static final int MEDIUM_BYTES = 32 << 10;
+
+  private static final AtomicInteger MEDIUM_REQUESTS = new AtomicInteger();
+
   private Headroom() {}
 
   /// Before so many bytes are allocated.
   ///
   /// @throws SqlException 53200
   public static void require(long bytes) {
-    if (bytes < LARGE_BYTES || bytes + RESERVE_BYTES <= free()) {
+    if (bytes >= LARGE_BYTES
+        || (bytes >= MEDIUM_BYTES
+            && MEDIUM_REQUESTS.incrementAndGet() % (LARGE_BYTES / MEDIUM_BYTES) == 0)) {
+      look(bytes);
+    }
+  }
+
+  private static void look(long bytes) {
+    if (bytes + RESERVE_BYTES <= free()) {
       return;
     }
     if (bytes + RESERVE_BYTES <= HEAP_BYTES) {
@@ -43,10 +58,11 @@ public final class Headroom {
     }
   }
 
-  /// For each of many small objects.
+  /// For each of many small objects. It is also a turn of a [LongLoop].
   ///
   /// @param count how many there are so far, in a list that grows by copying
   public static void requireNext(int count) {
+    LongLoop.turn(count);
     if (count % OBJECTS_PER_LOOK == OBJECTS_PER_LOOK - 1) {
       require(LARGE_BYTES + (long) Long.BYTES * count);
     }
@@ -66,11 +82,20 @@ public final class Headroom {
   }
 
   private static long free() {
-    long free = HEAP_BYTES;
+    long survived = 0;
+    long capacity = 0;
     for (MemoryPoolMXBean pool : Survivors.POOLS) {
-      free -= pool.getUsage().getUsed();
+      MemoryUsage usage = pool.getUsage();
+      survived += usage.getUsed();
+      capacity += usage.getMax() < 0 ? HEAP_BYTES : usage.getMax();
     }
-    return free;
+    if (capacity >= HEAP_BYTES) {
+      return HEAP_BYTES - survived;
+    }
+    // The collector of a small machine fixes the size of the old generation. What survives and does
+    // not fit there stays in the young one.
+    long used = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    return HEAP_BYTES - (used > capacity ? used : survived);
   }
 
   /// Loaded at the first look. Only the young generation takes no threshold.

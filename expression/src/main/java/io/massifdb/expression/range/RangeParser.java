@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextParser;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ final class RangeParser {
   private final String text;
   private final RangeType type;
   private final EvaluationContext context;
+  private final LongLoop loop = new LongLoop();
   private int at;
 
   RangeParser(String text, RangeType type, EvaluationContext context) {
@@ -99,6 +101,7 @@ final class RangeParser {
   }
 
   private char next() {
+    loop.turn();
     if (at >= text.length()) {
       throw malformed("Unexpected end of input.");
     }

@@ -1,6 +1,8 @@
 package io.massifdb.expression.range;
 
+import io.massifdb.expression.memory.LongLoop;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,7 +13,10 @@ final class RangeSets {
   /// The set that any ranges cover.
   static List<Range> of(List<Range> ranges) {
     List<Range> set = new ArrayList<>();
-    for (Range range : ranges.stream().filter(it -> !it.isEmpty()).sorted().toList()) {
+    LongLoop loop = new LongLoop();
+    Comparator<Range> order = LongLoop.comparing(Comparator.<Range>naturalOrder());
+    for (Range range : ranges.stream().filter(it -> !it.isEmpty()).sorted(order).toList()) {
+      loop.turn();
       if (!set.isEmpty() && (set.getLast().overlaps(range) || set.getLast().isAdjacent(range))) {
         set.add(set.removeLast().hull(range));
       } else {
@@ -34,6 +39,7 @@ final class RangeSets {
     int i = 0;
     int j = 0;
     while (i < left.size() && j < right.size()) {
+      LongLoop.turn(i + j);
       Range common = left.get(i).intersection(right.get(j));
       if (!common.isEmpty()) {
         set.add(common);
@@ -55,6 +61,7 @@ final class RangeSets {
     List<Range> gaps = new ArrayList<>();
     Bound from = Bound.none(true);
     for (Range range : set) {
+      LongLoop.turn(gaps.size());
       if (range.lower().value() != null) {
         gaps.add(new Range(from, range.lower().opposite()));
       }

@@ -7,6 +7,8 @@ import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.codec.DatumCodec;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.text.TextParser;
@@ -23,7 +25,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A range type or a multirange type. A datum of either is its ranges that are not empty, in order:
@@ -104,6 +105,7 @@ public final class RangeType implements DataType {
     ByteReader in = new ByteReader((byte[]) datum);
     List<Range> ranges = new ArrayList<>(1);
     while (!in.atEnd()) {
+      LongLoop.turn(ranges.size());
       ranges.add(read(in.readByte(), () -> DatumCodec.read(in, subtype)));
     }
     return ranges;
@@ -120,7 +122,10 @@ public final class RangeType implements DataType {
 
   byte[] datum(List<Range> set) {
     ByteWriter out = new ByteWriter(24);
-    set.forEach(range -> write(out, range, value -> DatumCodec.write(out, value, subtype)));
+    for (int i = 0; i < set.size(); i++) {
+      LongLoop.turn(i);
+      write(out, set.get(i), value -> DatumCodec.write(out, value, subtype));
+    }
     return out.toBytes();
   }
 
@@ -196,9 +201,9 @@ public final class RangeType implements DataType {
   @Override
   public String format(Object value, SqlType type, EvaluationContext context) {
     return multirange
-        ? ranges(value).stream()
-            .map(range -> text(range, context))
-            .collect(Collectors.joining(",", "{", "}"))
+        ? "{"
+            + LongTexts.join(",", LongLoop.map(ranges(value), range -> text(range, context)))
+            + "}"
         : text(range(value), context);
   }
 
@@ -232,7 +237,10 @@ public final class RangeType implements DataType {
     }
     List<Range> ranges = ranges(value);
     out.writeInt(ranges.size());
-    ranges.forEach(range -> writeCounted(out, binary(range, encoding)));
+    for (int i = 0; i < ranges.size(); i++) {
+      LongLoop.turn(i);
+      writeCounted(out, binary(ranges.get(i), encoding));
+    }
   }
 
   private byte[] binary(Range range, TextEncoding encoding) {
@@ -253,6 +261,7 @@ public final class RangeType implements DataType {
     }
     List<Range> ranges = new ArrayList<>();
     for (long count = Integer.toUnsignedLong(in.readInt()); count > 0; count--) {
+      LongLoop.turn(ranges.size());
       ranges.add(received(new ByteReader(in.readBytes(in.readInt())), encoding));
     }
     return datum(RangeSets.of(ranges));

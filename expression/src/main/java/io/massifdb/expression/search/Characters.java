@@ -1,6 +1,7 @@
 package io.massifdb.expression.search;
 
-import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.LongTexts;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -9,13 +10,14 @@ import java.util.stream.IntStream;
 
 final class Characters {
   private final int[] points;
+  private final LongLoop loop = new LongLoop();
 
   Characters(String text) {
-    Headroom.require(4L * text.length());
-    points = text.codePoints().toArray();
+    points = LongTexts.codePoints(text);
   }
 
   int at(int index) {
+    loop.turn();
     return index < points.length ? points[index] : 0;
   }
 

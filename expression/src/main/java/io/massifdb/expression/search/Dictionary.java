@@ -2,6 +2,7 @@ package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.expression.function.string.StringFunctions;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a token into a lexeme.
@@ -15,9 +16,7 @@ public sealed interface Dictionary {
 
   /// Letter by letter, as PostgreSQL does it.
   static String lowerCase(String text) {
-    StringBuilder lower = new StringBuilder(text.length());
-    text.codePoints().forEach(it -> lower.appendCodePoint(Character.toLowerCase(it)));
-    return lower.toString();
+    return StringFunctions.lower(text);
   }
 
   /// Takes a token in small letters.

@@ -6,11 +6,14 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 
 /// What the text forms of vectors and queries share: words, bare or in quotes.
 final class LexemeScanner {
   final String text;
+  private final LongLoop loop = new LongLoop();
+
   private final String type;
   int at;
 
@@ -21,6 +24,7 @@ final class LexemeScanner {
 
   /// The next character; 0 at the end.
   char peek() {
+    loop.turn();
     return at < text.length() ? text.charAt(at) : 0;
   }
 

@@ -3,6 +3,7 @@ package io.massifdb.expression.search;
 import io.massifdb.expression.search.TsQuery.Operation;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
+import io.massifdb.kvapi.admission.Work;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedSet;
@@ -51,6 +52,7 @@ final class Matching {
   }
 
   static boolean matches(TsQuery query, Occurrences document) {
+    Work.checkpoint();
     return switch (query) {
       case TsQuery.Empty _ -> false;
       case Term term -> {
@@ -72,6 +74,7 @@ final class Matching {
 
   /// Null when it depends on positions that were stripped.
   private static @Nullable Ends ends(TsQuery query, Occurrences document) {
+    Work.checkpoint();
     if (!(query instanceof Operation it)) {
       Set<Integer> places = document.of((Term) query);
       return places == null ? null : new Ends(places, false, 0);

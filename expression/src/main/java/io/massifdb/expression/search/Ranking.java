@@ -97,6 +97,7 @@ final class Ranking {
     float rank = 0;
     for (Term term : terms) {
       for (Lexeme lexeme : vector.find(term)) {
+        Work.checkpoint();
         float sum = 0;
         float heaviest = -1;
         int heaviestAt = 1;
@@ -137,6 +138,7 @@ final class Ranking {
   }
 
   private float withPairs(float before, Lexeme one, Lexeme other) {
+    Work.checkpoint();
     float rank = before;
     for (Position first : positions(one)) {
       for (Position second : positions(other)) {

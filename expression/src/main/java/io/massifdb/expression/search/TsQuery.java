@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.kvapi.admission.Work;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -102,6 +103,7 @@ public sealed interface TsQuery {
   }
 
   private static void write(TsQuery node, ByteWriter out) {
+    Work.checkpoint();
     switch (node) {
       case Empty _ -> {}
       case Term term -> {
@@ -131,6 +133,7 @@ public sealed interface TsQuery {
   }
 
   private static TsQuery read(ByteBuffer in, ByteBuffer marks) {
+    Work.checkpoint();
     int tag = in.get();
     if (tag == 4) {
       in.getInt();

@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,13 +34,20 @@ public record TsVector(List<Lexeme> lexemes) {
 
   /// Collects lexemes in any order.
   static final class Builder {
+    private final LongLoop loop = new LongLoop();
+    private long wordBytes;
     private final Map<String, NavigableMap<Integer, Integer>> words =
         new TreeMap<>(TsVector::compare);
 
     void add(String word, List<Position> positions) {
+      loop.turn();
       Headroom.requireNext(words.size());
+      int known = words.size();
       NavigableMap<Integer, Integer> weights = words.computeIfAbsent(word, _ -> new TreeMap<>());
+      wordBytes += words.size() > known ? word.length() : 0;
+      requireSize(wordBytes);
       for (Position position : positions) {
+        loop.turn();
         weights.merge(Math.min(position.place(), POSITION_MAX), position.weight(), Math::max);
         if (weights.size() > POSITIONS_MAX) {
           weights.pollLastEntry();
@@ -50,6 +58,7 @@ public record TsVector(List<Lexeme> lexemes) {
     TsVector build() {
       List<Lexeme> lexemes = new ArrayList<>();
       words.forEach((word, weights) -> {
+        loop.turn();
         List<Position> positions = new ArrayList<>();
         weights.forEach((place, weight) -> positions.add(new Position(place, weight)));
         lexemes.add(new Lexeme(word, positions));
@@ -117,12 +126,16 @@ public record TsVector(List<Lexeme> lexemes) {
         lexeme.positions().forEach(it -> out.writeShort(~(it.place() << 2 | it.weight())));
       }
     }
+    requireSize(size);
+    return ByteBuffer.wrap(out.toBytes()).putInt(size + 4 * lexemes.size()).array();
+  }
+
+  private static void requireSize(long size) {
     if (size > BYTES_MAX) {
       throw new SqlException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           "string is too long for tsvector (%d bytes, max %d bytes)".formatted(size, BYTES_MAX));
     }
-    return ByteBuffer.wrap(out.toBytes()).putInt(size + 4 * lexemes.size()).array();
   }
 
   public static TsVector of(byte[] datum) {
@@ -152,6 +165,7 @@ public record TsVector(List<Lexeme> lexemes) {
     ByteBuffer in = ByteBuffer.wrap(datum).position(4);
     List<Lexeme> lexemes = new ArrayList<>();
     for (int count = in.getInt(); count > 0; count--) {
+      LongLoop.turn(count);
       boolean stripped = in.get() == 1;
       if (!wanted.test(in.position())) {
         in.position(end(in) + 1);

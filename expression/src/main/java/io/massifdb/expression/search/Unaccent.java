@@ -6,6 +6,7 @@ import static io.massifdb.expression.function.Arguments.text;
 import com.ibm.icu.text.Transliterator;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.memory.LongLoop;
 import java.text.Normalizer;
 import java.util.Map;
 import java.util.Objects;
@@ -39,8 +40,10 @@ public final class Unaccent {
 
   static String of(String text) {
     StringBuilder plain = new StringBuilder(text.length());
+    LongLoop loop = new LongLoop();
     text.codePoints()
         .forEach(it -> {
+          loop.turn();
           if (it < 128 || Character.isSupplementaryCodePoint(it) || Character.isIdeographic(it)) {
             plain.appendCodePoint(it);
           } else {

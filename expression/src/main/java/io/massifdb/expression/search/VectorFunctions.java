@@ -42,13 +42,16 @@ final class VectorFunctions {
     registry.strict("setweight(tsvector,char) tsvector", (a, _) -> weighted(a, _ -> true));
     registry.strict(
         "setweight(tsvector,char,text[]) tsvector",
-        (a, _) -> weighted(a, array(a, 2).values()::contains));
+        (a, _) -> weighted(a, new HashSet<>(array(a, 2).values())::contains));
     registry.strict(
         "ts_delete(tsvector,text) tsvector",
         (a, _) -> changed(a, all -> all.filter(it -> !it.word().equals(a[1]))));
     registry.strict(
         "ts_delete(tsvector,text[]) tsvector",
-        (a, _) -> changed(a, all -> all.filter(it -> !array(a, 1).values().contains(it.word()))));
+        (a, _) -> {
+          Set<@Nullable Object> words = new HashSet<>(array(a, 1).values());
+          return changed(a, all -> all.filter(it -> !words.contains(it.word())));
+        });
     registry.strict("ts_filter(tsvector,_char) tsvector", (a, _) -> filtered(a));
     registry.strict(
         "tsvector_to_array(tsvector) text[]",

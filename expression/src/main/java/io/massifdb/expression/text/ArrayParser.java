@@ -3,7 +3,9 @@ package io.massifdb.expression.text;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads the text form of arrays: `{1,2,NULL}`, `{{"a b",c},{d,e}}`, `[0:1]={5,6}`.
 final class ArrayParser {
   private final String text;
+  private final LongLoop loop = new LongLoop();
+
   private final SqlType element;
   private final EvaluationContext context;
   private final List<@Nullable Object> values = new ArrayList<>();
@@ -32,7 +36,9 @@ final class ArrayParser {
   /// `1 2 3`, the form of int2vector and oidvector.
   static ArrayValue parseVector(String text, SqlType element, EvaluationContext context) {
     List<@Nullable Object> values = new ArrayList<>();
-    for (String part : text.trim().split(" +", -1)) {
+    LongLoop loop = new LongLoop();
+    for (String part : StringFunctions.split(TextParser.trim(text), " ")) {
+      loop.turn();
       if (!part.isEmpty()) {
         values.add(TextParser.parse(part, element, context));
       }
@@ -199,6 +205,7 @@ final class ArrayParser {
   }
 
   private char peek() {
+    loop.turn();
     return at < text.length() ? text.charAt(at) : 0;
   }
 

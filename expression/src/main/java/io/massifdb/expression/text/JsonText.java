@@ -3,6 +3,7 @@ package io.massifdb.expression.text;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.value.Numeric;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ public final class JsonText {
   private static final int DEPTH_MAX = 1000;
 
   private final String text;
+  private final LongLoop loop = new LongLoop();
   private int at;
   private int values;
 
@@ -76,7 +78,7 @@ public final class JsonText {
   private String token() {
     int end = at;
     while (end < text.length() && Character.isLetterOrDigit(text.charAt(end))) {
-      end++;
+      LongLoop.turn(end++);
     }
     return text.substring(at, Math.max(end, at + 1));
   }
@@ -207,6 +209,7 @@ public final class JsonText {
     StringBuilder out = new StringBuilder();
     at++;
     while (true) {
+      loop.turn();
       if (at >= text.length() || text.charAt(at) < ' ') {
         throw invalid();
       }
@@ -245,6 +248,7 @@ public final class JsonText {
   }
 
   private char peek() {
+    loop.turn();
     return at < text.length() ? text.charAt(at) : 0;
   }
 
@@ -257,24 +261,25 @@ public final class JsonText {
 
   private void skipSpace() {
     while (at < text.length() && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
-      at++;
+      LongLoop.turn(at++);
     }
   }
 
   public static String write(@Nullable Object value) {
     StringBuilder out = new StringBuilder();
-    write(out, value);
+    write(out, value, new LongLoop());
     return out.toString();
   }
 
-  private static void write(StringBuilder out, @Nullable Object value) {
+  private static void write(StringBuilder out, @Nullable Object value, LongLoop loop) {
+    loop.turn();
     if (value instanceof Map<?, ?> object) {
       String separator = "{";
       for (var entry : object.entrySet()) {
         out.append(separator);
         quote(out, (String) entry.getKey());
         out.append(": ");
-        write(out, entry.getValue());
+        write(out, entry.getValue(), loop);
         separator = ", ";
       }
       out.append(object.isEmpty() ? "{}" : "}");
@@ -282,20 +287,21 @@ public final class JsonText {
       String separator = "[";
       for (Object element : array) {
         out.append(separator);
-        write(out, element);
+        write(out, element, loop);
         separator = ", ";
       }
       out.append(array.isEmpty() ? "[]" : "]");
     } else if (value instanceof String string) {
       quote(out, string);
     } else {
-      out.append(value == null || value instanceof Null ? "null" : value.toString());
+      LongTexts.append(out, value == null || value instanceof Null ? "null" : value.toString());
     }
   }
 
   public static void quote(StringBuilder out, String string) {
     out.append('"');
     for (int i = 0; i < string.length(); i++) {
+      LongLoop.turn(i);
       char c = string.charAt(i);
       switch (c) {
         case '"' -> out.append("\\\"");
@@ -322,7 +328,9 @@ public final class JsonText {
     StringBuilder text = new StringBuilder(canonical.length());
     boolean quoted = false;
     int at = 0;
+    LongLoop loop = new LongLoop();
     while (at < canonical.length()) {
+      loop.turn();
       char c = canonical.charAt(at);
       int end = at + (c == '\\' ? 2 : 1);
       int kept = end;

@@ -2,6 +2,7 @@ package io.massifdb.expression.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.memory.LongLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -196,17 +197,20 @@ public final class Quoting {
             break;
           }
           at += trimmed.charAt(at) == '"' ? 1 : 0;
+          LongLoop.turn(at);
           part.append(trimmed.charAt(at++));
         }
         at++;
       } else {
         while (at < trimmed.length() && isNamePart(trimmed.charAt(at))) {
+          LongLoop.turn(at);
           part.append(Character.toLowerCase(trimmed.charAt(at++)));
         }
       }
       if (part.isEmpty() || at > trimmed.length() || at == start) {
         throw invalid(text);
       }
+      LongLoop.turn(parts.size());
       parts.add(part.toString());
       if (at == trimmed.length()) {
         return parts;

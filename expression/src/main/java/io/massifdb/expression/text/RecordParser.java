@@ -3,6 +3,7 @@ package io.massifdb.expression.text;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -60,6 +61,7 @@ final class RecordParser {
   }
 
   private char next() {
+    LongLoop.turn(at);
     if (at >= text.length()) {
       throw malformed("Unexpected end of input.");
     }

@@ -1,6 +1,8 @@
 package io.massifdb.expression.text;
 
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -13,6 +15,7 @@ import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.value.ZonedTimes;
 import io.massifdb.expression.zone.Offsets;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /// PostgreSQL's output text of values, in the session's [TextStyle].
 public final class TextFormat {
+  private static final int LONG_PART = 1024;
+
   private TextFormat() {}
 
   public static String format(Object value, SqlType type, EvaluationContext context) {
@@ -85,11 +90,14 @@ public final class TextFormat {
   }
 
   private static String formatBytes(byte[] bytes, boolean escaped) {
+    Headroom.require(6L * bytes.length);
     if (!escaped) {
       return "\\x" + HexFormat.of().formatHex(bytes);
     }
     StringBuilder text = new StringBuilder();
+    LongLoop loop = new LongLoop();
     for (byte next : bytes) {
+      loop.turn();
       if (next < ' ' || next > '~') {
         text.append(String.format(Locale.ROOT, "\\%03o", next & 0xff));
       } else {
@@ -284,6 +292,7 @@ public final class TextFormat {
       return;
     }
     String plain = format(value, type, context);
+    requireRoom(text, plain);
     if (plain.isEmpty()
         || plain.equalsIgnoreCase("null")
         || plain
@@ -293,6 +302,14 @@ public final class TextFormat {
       text.append('"').append(plain.replace("\\", "\\\\").replace("\"", "\\\"")).append('"');
     } else {
       text.append(plain);
+    }
+  }
+
+  /// An array may hold one long value many times, and each level of nesting doubles its quotes.
+  private static void requireRoom(StringBuilder text, String part) {
+    if (part.length() > LONG_PART) {
+      Work.checkpoint();
+      Headroom.require(3L * text.length() + 8L * part.length());
     }
   }
 
@@ -308,6 +325,7 @@ public final class TextFormat {
       Object value = values.get(i);
       if (value != null) {
         String plain = format(value, row.types().get(i), context);
+        requireRoom(text, plain);
         if (plain.isEmpty()
             || plain.chars().anyMatch(c -> "(),\"\\".indexOf(c) >= 0 || isSpace(c))) {
           text.append('"').append(plain.replace("\\", "\\\\").replace("\"", "\"\"")).append('"');

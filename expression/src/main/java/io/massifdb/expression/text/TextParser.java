@@ -6,6 +6,9 @@ import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.json.JsonPathParser;
 import io.massifdb.expression.function.json.JsonPathText;
+import io.massifdb.expression.function.regex.SearchedText;
+import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.DataType;
@@ -16,6 +19,7 @@ import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.ZonedTimes;
+import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -30,13 +34,49 @@ import org.jspecify.annotations.Nullable;
 public final class TextParser {
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]+)?");
+  private static final Pattern BLANK = Pattern.compile("[ \\t\\n\\r]");
   private static final Pattern UUID_TEXT =
       Pattern.compile("\\{?([0-9a-fA-F]{4}-?){7}[0-9a-fA-F]{4}\\}?");
+
+  /// No date, address or amount of money has a longer text.
+  private static final int SHORT_LENGTH = 1024;
+
+  private static final int INTEGER_DIGITS_MAX = 131_072;
+  private static final int FRACTION_DIGITS_MAX = 16_383;
 
   private TextParser() {}
 
   /// Throws 22P02, 22003, 22007, 22008 as PostgreSQL.
   public static Object parse(String text, SqlType type, EvaluationContext context) {
+    return read(text.length() > SHORT_LENGTH ? checkedLength(text, type) : text, type, context);
+  }
+
+  /// Refuses a long text before any work is done on it, if its type or the heap has no room for it.
+  private static String checkedLength(String text, SqlType type) {
+    Work.checkpoint();
+    if (type.kind().category() != 'S') {
+      Headroom.require(4L * text.length());
+    }
+    SqlState state =
+        switch (type.kind()) {
+          case DATE, TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, INTERVAL ->
+              SqlState.INVALID_DATETIME_FORMAT;
+          case BOOLEAN, INET, CIDR, MACADDR, MACADDR8, PG_LSN, MONEY ->
+              SqlState.INVALID_TEXT_REPRESENTATION;
+          default -> null;
+        };
+    if (state == null) {
+      return text;
+    }
+    String plain = trim(text);
+    if (plain.length() > SHORT_LENGTH) {
+      throw new SqlException(
+          state, invalid(type, plain.substring(0, SHORT_LENGTH) + "...").message());
+    }
+    return plain;
+  }
+
+  private static Object read(String text, SqlType type, EvaluationContext context) {
     return switch (type.kind()) {
       case BOOLEAN -> parseBoolean(text);
       case INT2 -> parseInteger(text, type, Short.MIN_VALUE, Short.MAX_VALUE);
@@ -163,7 +203,7 @@ public final class TextParser {
     int start = text.startsWith("-") || text.startsWith("+") ? 1 : 0;
     int end = start;
     while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
-      end++;
+      LongLoop.turn(end++);
     }
     return end > start && end == text.length();
   }
@@ -229,14 +269,16 @@ public final class TextParser {
 
   public static Numeric parseNumeric(String text) {
     String plain = trim(text);
-    if (DECIMAL.matcher(plain).matches()) {
+    if (DECIMAL.matcher(SearchedText.of(plain)).matches()) {
       int exponent = Math.max(plain.indexOf('e'), plain.indexOf('E'));
-      if (exponent >= 0 && plain.length() - exponent > 7) {
+      if ((exponent >= 0 && plain.length() - exponent > 7)
+          || hasTooManyDigits(plain, exponent < 0 ? plain.length() : exponent)) {
         throw new SqlException(
             SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
       }
       BigDecimal value = new BigDecimal(plain);
-      if ((long) value.precision() - value.scale() > 131_072 || value.scale() > 16_383) {
+      if ((long) value.precision() - value.scale() > INTEGER_DIGITS_MAX
+          || value.scale() > FRACTION_DIGITS_MAX) {
         throw new SqlException(
             SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
       }
@@ -248,6 +290,15 @@ public final class TextParser {
       case "-infinity", "-inf" -> Numeric.NEGATIVE_INFINITY;
       default -> throw invalid(SqlType.NUMERIC, text);
     };
+  }
+
+  /// Converting digits takes quadratic time, so they are counted first. Leading zeros cost nothing.
+  private static boolean hasTooManyDigits(String number, int end) {
+    int first = 0;
+    while (first < end && number.charAt(first) < '1') {
+      LongLoop.turn(first++);
+    }
+    return end - first > INTEGER_DIGITS_MAX + FRACTION_DIGITS_MAX + 1;
   }
 
   private static @Nullable Double parseSpecial(String plain) {
@@ -265,7 +316,7 @@ public final class TextParser {
     if (special != null) {
       return special;
     }
-    if (!DECIMAL.matcher(plain).matches()) {
+    if (!DECIMAL.matcher(SearchedText.of(plain)).matches()) {
       throw invalid(SqlType.FLOAT8, text);
     }
     double value = Double.parseDouble(plain);
@@ -283,7 +334,7 @@ public final class TextParser {
     if (special != null) {
       return special;
     }
-    if (!DECIMAL.matcher(plain).matches()) {
+    if (!DECIMAL.matcher(SearchedText.of(plain)).matches()) {
       throw invalid(SqlType.FLOAT4, text);
     }
     float value = Float.parseFloat(plain);
@@ -326,7 +377,9 @@ public final class TextParser {
     }
     ByteWriter out = new ByteWriter(text.length());
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    LongLoop loop = new LongLoop();
     for (int i = 0; i < bytes.length; i++) {
+      loop.turn();
       if (bytes[i] != '\\') {
         out.writeByte(bytes[i]);
       } else if (i + 1 < bytes.length && bytes[i + 1] == '\\') {
@@ -352,8 +405,9 @@ public final class TextParser {
   }
 
   public static byte[] parseHex(String text) {
-    String digits = text.replaceAll("[ \\t\\n\\r]", "");
+    String digits = BLANK.matcher(SearchedText.of(text)).replaceAll("");
     for (int i = 0; i < digits.length(); i++) {
+      LongLoop.turn(i);
       if (!HexFormat.isHexDigit(digits.charAt(i))) {
         throw new SqlException(
             SqlState.INVALID_PARAMETER_VALUE,
@@ -380,10 +434,10 @@ public final class TextParser {
     int start = 0;
     int end = text.length();
     while (start < end && isSpace(text.charAt(start))) {
-      start++;
+      LongLoop.turn(start++);
     }
     while (end > start && isSpace(text.charAt(end - 1))) {
-      end--;
+      LongLoop.turn(end--);
     }
     return text.substring(start, end);
   }

@@ -3,8 +3,10 @@ package io.massifdb.expression.trigram;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.LegacyChecksum;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.kvapi.admission.Work;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -22,11 +24,12 @@ record Trigrams(int[] all, BitSet wordStarts) {
     Headroom.require(16L * text.length());
     IntStream.Builder all = IntStream.builder();
     BitSet starts = new BitSet();
-    int[] points = Dictionary.lowerCase(text).codePoints().toArray();
+    int[] points = LongTexts.codePoints(Dictionary.lowerCase(text));
     int count = 0;
     int first = ' ';
     int second = ' ';
     for (int i = 0; i <= points.length; i++) {
+      LongLoop.turn(i);
       int third = i < points.length && isOfWord(points[i]) ? points[i] : ' ';
       if (second == ' ') {
         first = ' ';

@@ -2,6 +2,7 @@ package io.massifdb.expression.value;
 
 import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,8 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
   @Override
   public @Nullable Object get(int index) {
     Objects.checkIndex(index, size);
+    // Every loop over a large array passes here.
+    LongLoop.turn(index);
     return chunks[index / CHUNK][index % CHUNK];
   }
 
@@ -77,7 +80,7 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
     int index = size;
     for (Object value : more) {
       grown[index / CHUNK][index % CHUNK] = value;
-      index++;
+      LongLoop.turn(index++);
     }
     ElementList longer = new ElementList(grown, total);
     longer.footprint = footprint == 0 ? 0 : footprint + Footprint.ofEach(more);

@@ -1,6 +1,7 @@
 package io.massifdb.expression.value;
 
 import io.massifdb.expression.vector.CompactDecimals;
+import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -33,6 +34,8 @@ public final class Numeric implements Comparable<Numeric> {
   /// What a [BigDecimal] takes beside its digits.
   private static final int DECIMAL_BYTES = 64;
 
+  private static final int LONG_DIGITS = 1000;
+
   private final Kind kind;
   private final int scale;
   private final long unscaled;
@@ -42,6 +45,7 @@ public final class Numeric implements Comparable<Numeric> {
 
   private Numeric(Kind kind, BigDecimal value) {
     boolean compact = kind == Kind.FINITE && value.precision() <= COMPACT_DIGITS;
+    pauseIfLong(value);
     this.kind = kind;
     this.scale = compact ? value.scale() : LARGE;
     this.unscaled = compact ? value.unscaledValue().longValue() : 0;
@@ -120,7 +124,15 @@ public final class Numeric implements Comparable<Numeric> {
       made = BigDecimal.valueOf(unscaled, scale);
       value = made;
     }
+    pauseIfLong(made);
     return made;
+  }
+
+  /// One operation on a long number takes milliseconds, so each is a chance to cancel.
+  private static void pauseIfLong(BigDecimal number) {
+    if (number.precision() > LONG_DIGITS) {
+      Work.checkpoint();
+    }
   }
 
   public boolean isFinite() {

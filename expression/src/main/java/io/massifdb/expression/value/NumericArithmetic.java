@@ -19,6 +19,9 @@ public final class NumericArithmetic {
   /// PostgreSQL's limit, e to the 6000. Longer results would take hours that nobody can cancel.
   private static final double SERIES_DIGITS_MAX = 6000 * LOG10_E;
 
+  /// PostgreSQL rounds a product to so many digits behind the point.
+  private static final int SCALE_MAX = 16_383;
+
   private NumericArithmetic() {}
 
   public static Numeric add(Numeric a, Numeric b) {
@@ -57,7 +60,7 @@ public final class NumericArithmetic {
   public static Numeric multiply(Numeric a, Numeric b) {
     if (a.isCompact() && b.isCompact()) {
       Numeric product = CompactDecimals.multiply(a, b);
-      if (product != null) {
+      if (product != null && product.scale() <= SCALE_MAX) {
         return product;
       }
     }
@@ -74,7 +77,8 @@ public final class NumericArithmetic {
     if ((long) value.precision() - value.scale() > 131_072) {
       throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value overflows numeric format");
     }
-    return Numeric.of(value);
+    return Numeric.of(
+        value.scale() > SCALE_MAX ? value.setScale(SCALE_MAX, RoundingMode.HALF_UP) : value);
   }
 
   public static Numeric divide(Numeric a, Numeric b) {
@@ -136,7 +140,10 @@ public final class NumericArithmetic {
       return a;
     }
     int scale = Math.max(a.scale(), b.scale());
-    return Numeric.of(a.value().remainder(b.value()).setScale(scale, RoundingMode.UNNECESSARY));
+    return Numeric.of(
+        a.value()
+            .subtract(divideToInteger(a, b).value().multiply(b.value()))
+            .setScale(scale, RoundingMode.UNNECESSARY));
   }
 
   /// Quotient cut to an integer (`div`).
@@ -147,14 +154,14 @@ public final class NumericArithmetic {
     if (b.signum() == 0) {
       throw ArithmeticFunctions.divisionByZero();
     }
-    return Numeric.of(a.value().divideToIntegralValue(b.value()).setScale(0, RoundingMode.DOWN));
+    return Numeric.of(a.value().divide(b.value(), 0, RoundingMode.DOWN));
   }
 
   public static Numeric round(Numeric a, int digits, RoundingMode mode) {
     if (!a.isFinite()) {
       return a;
     }
-    int limited = Math.max(Math.min(digits, 16_383), -131_072);
+    int limited = Math.max(Math.min(digits, SCALE_MAX), -131_072);
     BigDecimal rounded = a.value().setScale(limited, mode);
     return Numeric.of(limited < 0 ? rounded.setScale(0, RoundingMode.UNNECESSARY) : rounded);
   }

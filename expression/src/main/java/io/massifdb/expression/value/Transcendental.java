@@ -1,5 +1,6 @@
 package io.massifdb.expression.value;
 
+import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -15,6 +16,7 @@ final class Transcendental {
     BigDecimal reduced = x;
     BigDecimal limit = new BigDecimal("0.001");
     while (reduced.abs().compareTo(limit) > 0) {
+      Work.checkpoint();
       reduced = reduced.divide(BigDecimal.TWO, inner);
       halvings++;
     }
@@ -23,6 +25,7 @@ final class Transcendental {
     BigDecimal term = BigDecimal.ONE;
     BigDecimal least = BigDecimal.ONE.scaleByPowerOfTen(-wide.getPrecision());
     for (int i = 1; term.abs().compareTo(least) > 0; i++) {
+      Work.checkpoint();
       term = term.multiply(reduced, wide).divide(BigDecimal.valueOf(i), wide);
       sum = sum.add(term, wide);
     }
@@ -40,6 +43,7 @@ final class Transcendental {
     BigDecimal low = new BigDecimal("0.9");
     BigDecimal high = new BigDecimal("1.1");
     while (reduced.compareTo(low) < 0 || reduced.compareTo(high) > 0) {
+      Work.checkpoint();
       reduced = reduced.sqrt(inner);
       factor = factor.multiply(BigDecimal.TWO);
     }
@@ -50,6 +54,7 @@ final class Transcendental {
     BigDecimal sum = ratio;
     BigDecimal least = BigDecimal.ONE.scaleByPowerOfTen(-inner.getPrecision() - 5);
     for (int i = 3; power.abs().compareTo(least) > 0; i += 2) {
+      Work.checkpoint();
       power = power.multiply(square, inner);
       sum = sum.add(power.divide(BigDecimal.valueOf(i), inner), inner);
     }

@@ -48,11 +48,13 @@ public final class BytesVector extends Vector {
   }
 
   public byte[] getBytes(int row) {
+    Headroom.require(length(row));
     return Arrays.copyOfRange(data, starts[row], ends[row]);
   }
 
   /// The value of a text type.
   public String getText(int row) {
+    Headroom.require(length(row));
     return new String(data, starts[row], ends[row] - starts[row], StandardCharsets.UTF_8);
   }
 

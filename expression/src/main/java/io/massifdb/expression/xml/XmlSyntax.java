@@ -1,6 +1,7 @@
 package io.massifdb.expression.xml;
 
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.kvapi.admission.Work;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.List;
@@ -54,6 +55,16 @@ final class XmlSyntax {
     return document || asDocument == null ? asDocument : fault("<content>" + body + "</content>");
   }
 
+  private static StringReader cancellable(String document) {
+    return new StringReader(document) {
+      @Override
+      public int read(char[] into, int offset, int length) throws IOException {
+        Work.checkpoint();
+        return super.read(into, offset, length);
+      }
+    };
+  }
+
   private static @Nullable String fault(String document) {
     Headroom.require(4L * document.length());
     try {
@@ -65,7 +76,7 @@ final class XmlSyntax {
       for (Map.Entry<String, String> limit : LIMITS.entrySet()) {
         parser.setProperty(limit.getKey(), limit.getValue());
       }
-      parser.parse(new InputSource(new StringReader(document)), new DefaultHandler());
+      parser.parse(new InputSource(cancellable(document)), new DefaultHandler());
       return null;
     } catch (SAXException | IOException e) {
       return String.valueOf(e.getMessage());

@@ -12,13 +12,16 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.function.Function;
+import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.planner.access.DateBounds;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Computes what depends neither on rows nor on parameters nor on the session, with the same
 /// kernels that would compute it at run time. An error stays where it is: it is raised only if a
@@ -28,6 +31,8 @@ public final class ConstantFolder {
   private static final Pattern PLAIN_TIMESTAMP =
       Pattern.compile(PLAIN_DATE + "( \\d{2}:\\d{2}(:\\d{2}(\\.\\d{1,6})?)?)?");
   private static final Pattern PLAIN_INTERVAL = Pattern.compile("\\d+( [a-z]+)?");
+
+  private static final long LARGE_BYTES = 64 << 10;
 
   private ConstantFolder() {}
 
@@ -100,10 +105,25 @@ public final class ConstantFolder {
       return node;
     }
     try {
-      return new Constant(Evaluator.evaluateConstant(node, new Impatient()), node.type());
+      Object value = Evaluator.evaluateConstant(node, new Impatient());
+      return isInflated(value, children) ? node : new Constant(value, node.type());
     } catch (SqlException _) {
       return node;
     }
+  }
+
+  /// The cache of plans weighs a plan by its text, so it must not keep what `repeat` makes of a few
+  /// characters. An array takes much more than its text by nature.
+  private static boolean isInflated(@Nullable Object value, List<Expression> operands) {
+    long bytes = Footprint.of(value);
+    if (bytes <= LARGE_BYTES) {
+      return false;
+    }
+    long given = 0;
+    for (Expression operand : operands) {
+      given += Footprint.of(((Constant) operand).value());
+    }
+    return bytes > given * (value instanceof ArrayValue ? 64 : 8);
   }
 
   /// @param neutral true for AND: operands with this value say nothing, one with the other decides

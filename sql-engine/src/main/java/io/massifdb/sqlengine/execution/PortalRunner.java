@@ -6,6 +6,8 @@ import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.cursor.Portal;
@@ -147,8 +149,11 @@ public final class PortalRunner {
     write.count(executor.usage(), rows);
     List<SqlType> types = write.returningTypes();
     if (types != null && rows > 0) {
-      Batch returned = BatchCodec.decode(output, types);
-      encoder.rows(returned, 0, returned.size());
+      // The write is committed, so a timeout must not report it as failed any more.
+      try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+        Batch returned = BatchCodec.decode(output, types);
+        encoder.rows(returned, 0, returned.size());
+      }
     }
     portal.finish();
     writer.commandComplete(PlanExecutor.tagOf(plan.plan()) + " " + rows);

@@ -11,6 +11,8 @@ import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
@@ -181,8 +183,12 @@ public final class ArrayFunctions {
           }
           ArrayValue value = array(a, 0);
           requireFlat(value, "removing elements from");
-          List<@Nullable Object> kept = new ArrayList<>(value.values());
-          kept.removeIf(one -> same(one, a[1], value.element()));
+          List<@Nullable Object> kept = new ArrayList<>();
+          for (Object one : value.values()) {
+            if (!same(one, a[1], value.element())) {
+              kept.add(one);
+            }
+          }
           return kept.isEmpty()
               ? ArrayValue.of(value.element(), kept)
               : new ArrayValue(value.element(), kept, List.of(kept.size()), value.lowerBounds());
@@ -319,7 +325,7 @@ public final class ArrayFunctions {
                     parts.add(text(a, 2));
                   }
                 }
-                return String.join(text(a, 1), parts);
+                return LongTexts.join(text(a, 1), parts);
               })
           .with(Flag.STABLE);
     }
@@ -342,7 +348,10 @@ public final class ArrayFunctions {
     String source = text(a, 0);
     if (a[1] == null) {
       Headroom.requireObjects(source.length());
-      source.codePoints().mapToObj(Character::toString).forEach(parts::add);
+      for (int point : LongTexts.codePoints(source)) {
+        LongLoop.turn(parts.size());
+        parts.add(Character.toString(point));
+      }
     } else if (text(a, 1).isEmpty()) {
       parts.add(source);
     } else if (!source.isEmpty()) {

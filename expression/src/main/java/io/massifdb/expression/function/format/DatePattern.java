@@ -33,6 +33,7 @@ sealed interface DatePattern {
           .toList();
 
   static List<DatePattern> parse(String template) {
+    TemplateTexts.requireLength(template);
     List<DatePattern> patterns = new ArrayList<>();
     int at = 0;
     while (at < template.length()) {

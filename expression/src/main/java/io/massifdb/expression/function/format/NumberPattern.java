@@ -52,6 +52,7 @@ final class NumberPattern {
   private int digitsBeforeSign = -1;
 
   NumberPattern(String template) {
+    TemplateTexts.requireLength(template);
     Matcher keyword = KEYWORD.matcher(template);
     int at = 0;
     while (at < template.length()) {

@@ -1,8 +1,22 @@
 package io.massifdb.expression.function.format;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+
 /// What the templates for dates and for numbers have in common.
 final class TemplateTexts {
+  private static final int LENGTH_MAX = 1 << 16;
+
   private TemplateTexts() {}
+
+  /// Each character of a template becomes an object, and may ask for another digit.
+  static void requireLength(String template) {
+    if (template.length() > LENGTH_MAX) {
+      throw new SqlException(
+          SqlState.PROGRAM_LIMIT_EXCEEDED,
+          "a format template can have at most " + LENGTH_MAX + " characters");
+    }
+  }
 
   /// Copies one character, or a text in double quotes, and returns the position after it. A
   /// backslash escapes a quote anywhere, and any character within quotes.

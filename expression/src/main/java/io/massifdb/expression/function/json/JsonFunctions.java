@@ -12,6 +12,7 @@ import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.hstore.Hstore;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.DateStyle;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextFormat;
@@ -22,6 +23,7 @@ import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -250,6 +252,7 @@ public final class JsonFunctions {
   }
 
   private static boolean hasKey(Object root, Object key) {
+    Work.checkpoint();
     return switch (root) {
       case Map<?, ?> object -> object.containsKey(key);
       case List<?> list -> list.contains(key);
@@ -258,6 +261,7 @@ public final class JsonFunctions {
   }
 
   private static boolean contains(@Nullable Object whole, @Nullable Object part, boolean top) {
+    Work.checkpoint();
     if (whole instanceof Map<?, ?> object && part instanceof Map<?, ?> wanted) {
       return wanted.entrySet().stream()
           .allMatch(entry ->
@@ -294,6 +298,7 @@ public final class JsonFunctions {
   static Map<String, Object> copy(Map<?, ?> object) {
     Map<String, Object> copy = JsonText.newObject();
     for (Map.Entry<?, ?> entry : object.entrySet()) {
+      LongLoop.turn(copy.size());
       copy.put((String) entry.getKey(), value(new Object[] {entry.getValue()}, 0));
     }
     return copy;

@@ -1,6 +1,7 @@
 package io.massifdb.expression.function.json;
 
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.JsonText;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,9 @@ public final class JsonParts {
     String name = "";
     int start = 0;
     int depth = 0;
+    LongLoop loop = new LongLoop();
     for (int at = 0; at < json.length(); at = next(json, at)) {
+      loop.turn();
       char c = json.charAt(at);
       boolean closes = c == '}' || c == ']';
       if (c == '{' || c == '[') {

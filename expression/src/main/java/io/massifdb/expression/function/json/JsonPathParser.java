@@ -4,6 +4,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.json.JsonPath.Node;
 import io.massifdb.expression.function.regex.RegularExpressions;
+import io.massifdb.expression.function.regex.SearchedText;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.value.Numeric;
@@ -23,6 +25,7 @@ public final class JsonPathParser {
       Pattern.compile("(?:(?:0|[1-9]\\d*)(?:\\.\\d*)?|\\.\\d+)(?:[eE][+-]?\\d+)?");
 
   private final String text;
+  private final LongLoop loop = new LongLoop();
   private int at;
   private int filters;
   private int subscripts;
@@ -52,8 +55,9 @@ public final class JsonPathParser {
   }
 
   private void blanks() {
+    loop.turn();
     while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-      at++;
+      LongLoop.turn(at++);
     }
   }
 
@@ -243,7 +247,7 @@ public final class JsonPathParser {
 
   private Numeric number() {
     blanks();
-    Matcher number = NUMBER.matcher(text).region(at, text.length());
+    Matcher number = NUMBER.matcher(SearchedText.of(text)).region(at, text.length());
     if (!number.lookingAt()) {
       throw error();
     }

@@ -5,12 +5,15 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.json.JsonPath.Node;
 import io.massifdb.expression.function.regex.RegexSearch;
+import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
+import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -34,6 +37,7 @@ final class JsonPathSteps {
   private final Map<?, ?> variables;
   private final boolean lax;
   private final EvaluationContext context;
+  private final LongLoop loop = new LongLoop();
   private long objects;
 
   JsonPathSteps(JsonPath path, Object document, Map<?, ?> variables, EvaluationContext context) {
@@ -59,6 +63,7 @@ final class JsonPathSteps {
   /// @param current what `@` means
   /// @param last what `last` means in the subscript that is computed, null outside of one
   private List<Object> items(Node node, Object current, @Nullable Integer last) {
+    loop.turn();
     return switch (node) {
       case JsonPath.Item(boolean inner) -> List.of(inner ? current : document);
       case JsonPath.Variable(String name) -> List.of(variable(name));
@@ -134,8 +139,8 @@ final class JsonPathSteps {
     return all;
   }
 
-  private static void descend(
-      Object item, int depth, JsonPath.Descendants levels, List<Object> found) {
+  private void descend(Object item, int depth, JsonPath.Descendants levels, List<Object> found) {
+    loop.turn();
     Collection<?> parts =
         item instanceof Map<?, ?> object
             ? object.values()
@@ -158,6 +163,7 @@ final class JsonPathSteps {
   private List<Object> members(List<Object> items, @Nullable String key, boolean lenient) {
     List<Object> found = new ArrayList<>();
     for (Object item : unwrapped(items)) {
+      loop.turn();
       if (!(item instanceof Map<?, ?> object)) {
         if (!lenient) {
           throw new SqlException(
@@ -187,6 +193,7 @@ final class JsonPathSteps {
       JsonPath.Elements elements, Object current, @Nullable Integer last) {
     List<Object> found = new ArrayList<>();
     for (Object item : items(elements.of(), current, last)) {
+      loop.turn();
       List<?> list;
       if (item instanceof List<?> array) {
         list = array;
@@ -206,6 +213,8 @@ final class JsonPathSteps {
         int from = subscript(range.from(), current, list.size() - 1);
         Node until = range.to();
         int to = until == null ? from : subscript(until, current, list.size() - 1);
+        Work.checkpoint();
+        Headroom.require((long) Long.BYTES * found.size());
         addRange(list, from, to, found);
       }
     }
@@ -295,8 +304,11 @@ final class JsonPathSteps {
       if (Double.isFinite(value)) {
         return item instanceof Numeric number ? number : Numeric.of(value, 15);
       }
-    } catch (SqlException _) {
-      // As for infinity.
+    } catch (SqlException e) {
+      // Bad input ends as infinity does, but a cancellation must get through.
+      if (!e.state().code().startsWith("22")) {
+        throw e;
+      }
     }
     throw new SqlException(
         NON_NUMERIC, "argument of jsonpath item method .double() is not a double precision number");

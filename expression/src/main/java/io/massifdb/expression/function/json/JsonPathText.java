@@ -3,6 +3,7 @@ package io.massifdb.expression.function.json;
 import io.massifdb.expression.function.json.JsonPath.Node;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.value.Numeric;
+import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.StringJoiner;
 
@@ -18,6 +19,7 @@ public final class JsonPathText {
   }
 
   private static String of(Node node) {
+    Work.checkpoint();
     return switch (node) {
       case JsonPath.Item(boolean current) -> current ? "@" : "$";
       case JsonPath.Variable(String name) -> "$" + JsonText.write(name);

@@ -1,6 +1,8 @@
 package io.massifdb.expression.function.json;
 
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.JsonText;
+import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,8 @@ final class JsonPretty {
   }
 
   private static void write(StringBuilder out, @Nullable Object value, int depth) {
+    Work.checkpoint();
+    Headroom.require(3L * out.length());
     if (value instanceof Map<?, ?> object) {
       String separator = "{\n";
       for (var entry : object.entrySet()) {

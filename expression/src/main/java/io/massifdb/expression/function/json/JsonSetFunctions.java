@@ -11,6 +11,7 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,6 +81,7 @@ public final class JsonSetFunctions {
 
   /// In the order of the text, without its blanks.
   private static String withoutNulls(String json) {
+    Work.checkpoint();
     boolean object = JsonParts.isObject(json);
     if (!object && !JsonParts.isArray(json)) {
       return json.strip();
@@ -96,6 +98,7 @@ public final class JsonSetFunctions {
   }
 
   private static Object withoutKey(Object root, String key) {
+    Work.checkpoint();
     return switch (root) {
       case Map<?, ?> object -> {
         Map<Object, @Nullable Object> kept = new LinkedHashMap<>(object);

@@ -16,6 +16,7 @@ import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
+import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -299,7 +300,7 @@ public final class MathFunctions {
     }
     registry.strict(
         "gcd(numeric,numeric) numeric",
-        (a, _) -> onDigits(numeric(a, 0), numeric(a, 1), BigInteger::gcd));
+        (a, _) -> onDigits(numeric(a, 0), numeric(a, 1), MathFunctions::greatestDivisor));
     registry.strict(
         "lcm(numeric,numeric) numeric",
         (a, _) -> onDigits(numeric(a, 0), numeric(a, 1), MathFunctions::leastMultiple));
@@ -317,6 +318,7 @@ public final class MathFunctions {
           }
           BigInteger product = BigInteger.ONE;
           for (long i = 2; i <= n; i++) {
+            Work.checkpoint();
             product = product.multiply(big(i));
           }
           return Numeric.of(product);
@@ -332,8 +334,21 @@ public final class MathFunctions {
         });
   }
 
+  /// The JDK takes seconds for the longest numbers, so Euclid's steps shorten them first.
+  private static BigInteger greatestDivisor(BigInteger x, BigInteger y) {
+    BigInteger larger = x;
+    BigInteger smaller = y;
+    while (smaller.bitLength() > Short.MAX_VALUE) {
+      Work.checkpoint();
+      BigInteger rest = larger.remainder(smaller);
+      larger = smaller;
+      smaller = rest;
+    }
+    return larger.gcd(smaller);
+  }
+
   private static BigInteger leastMultiple(BigInteger x, BigInteger y) {
-    return x.signum() == 0 ? x : x.divide(x.gcd(y)).multiply(y).abs();
+    return x.signum() == 0 ? x : x.divide(greatestDivisor(x, y)).multiply(y).abs();
   }
 
   /// Takes both for whole multiples of the last place of the finer one.

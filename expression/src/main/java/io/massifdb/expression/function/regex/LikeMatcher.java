@@ -2,6 +2,7 @@ package io.massifdb.expression.function.regex;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.memory.LongLoop;
 
 /// LIKE: `%` stands for any text, `_` for one character, the escape character for the next one
 /// itself.
@@ -35,6 +36,7 @@ public final class LikeMatcher {
     StringBuilder out = new StringBuilder();
     boolean escaped = false;
     for (int i = 0; i < pattern.length(); i++) {
+      LongLoop.turn(i);
       char c = pattern.charAt(i);
       if (!escaped && !escape.isEmpty() && c == escape.charAt(0)) {
         out.append('\\');
@@ -53,7 +55,8 @@ public final class LikeMatcher {
     int p = 0;
     int starPattern = -1;
     int starText = 0;
-    while (t < text.length()) {
+    for (int turns = 0; t < text.length(); turns++) {
+      LongLoop.turn(turns);
       int next = p < pattern.length() ? step(t, p) : -1;
       if (p < pattern.length() && pattern.charAt(p) == '%') {
         starPattern = ++p;

@@ -10,6 +10,8 @@ import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.nio.charset.StandardCharsets;
@@ -263,7 +265,9 @@ public final class PatternFunctions {
 
   /// `\1` to `\9` are groups, `\&` the whole match, `\\` a backslash.
   private static void appendReplacement(StringBuilder out, MatchResult match, String replacement) {
+    LongLoop loop = new LongLoop();
     for (int i = 0; i < replacement.length(); i++) {
+      loop.turn();
       char c = replacement.charAt(i);
       if (c != '\\' || i + 1 == replacement.length()) {
         out.append(c);
@@ -271,10 +275,10 @@ public final class PatternFunctions {
       }
       char next = replacement.charAt(++i);
       if (next == '&') {
-        out.append(match.group());
+        LongTexts.append(out, match.group());
       } else if (next >= '1' && next <= '9') {
         String group = next - '0' <= match.groupCount() ? match.group(next - '0') : null;
-        out.append(group == null ? "" : group);
+        LongTexts.append(out, group == null ? "" : group);
       } else if (next == '\\') {
         out.append('\\');
       } else {

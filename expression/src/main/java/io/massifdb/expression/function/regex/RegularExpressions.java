@@ -20,6 +20,9 @@ public final class RegularExpressions {
 
   private static final int RECENT_LENGTH_MAX = 4096;
 
+  /// Compiling cannot be cancelled.
+  private static final int LENGTH_MAX = 1 << 20;
+
   private final String source;
   private final boolean byLines;
   private final StringBuilder out = new StringBuilder();
@@ -48,11 +51,14 @@ public final class RegularExpressions {
   }
 
   private static Pattern compileAnew(String source, String options) {
+    if (source.length() > LENGTH_MAX) {
+      throw invalid("regular expression is too complex");
+    }
     int flags = Pattern.DOTALL | Pattern.UNIX_LINES | Pattern.UNICODE_CHARACTER_CLASS;
     String expression = source;
     String letters = options;
     if (expression.startsWith("***=")) {
-      return Pattern.compile(Pattern.quote(expression.substring(4)));
+      return pattern(Pattern.quote(expression.substring(4)), 0);
     }
     if (expression.startsWith("***:")) {
       expression = expression.substring(4);
@@ -83,14 +89,23 @@ public final class RegularExpressions {
     }
     try {
       if (quoted) {
-        return Pattern.compile(expression, flags | Pattern.LITERAL);
+        return expression.length() > RECENT_LENGTH_MAX
+            ? pattern(Pattern.quote(expression), flags)
+            : Pattern.compile(expression, flags | Pattern.LITERAL);
       }
       String translated =
           new RegularExpressions(expression, (flags & Pattern.MULTILINE) != 0).translate();
-      return Pattern.compile(translated, expanded ? flags | Pattern.COMMENTS : flags);
+      return pattern(translated, expanded ? flags | Pattern.COMMENTS : flags);
     } catch (PatternSyntaxException exception) {
       throw invalid(exception.getDescription());
     }
+  }
+
+  /// For an expression that begins with plain characters the JDK builds a table, in quadratic time.
+  /// An empty group in front of a long one prevents that.
+  private static Pattern pattern(String expression, int flags) {
+    return Pattern.compile(
+        expression.length() > RECENT_LENGTH_MAX ? "(?:)" + expression : expression, flags);
   }
 
   private static SqlException invalid(String reason) {

@@ -6,11 +6,13 @@ import io.massifdb.expression.eval.EvaluationContext;
 
 /// A text that counts how often it is looked at. A matcher that backtracks can take for ever, and
 /// there is no other way into it.
-final class SearchedText implements CharSequence {
+public final class SearchedText implements CharSequence {
   private static final int LOOKS_BETWEEN_CHECKS = 1 << 16;
 
   /// Some seconds: a search that takes longer is unlikely to end.
   private static final long LOOKS_MAX = 1L << 30;
+
+  private static final int SHORT_LENGTH = 256;
 
   private final String text;
   private final EvaluationContext context;
@@ -19,6 +21,11 @@ final class SearchedText implements CharSequence {
   SearchedText(String text, EvaluationContext context) {
     this.text = text;
     this.context = context;
+  }
+
+  /// Returns the text to give to a matcher, so that a search through a long one can be cancelled.
+  public static CharSequence of(String text) {
+    return text.length() < SHORT_LENGTH ? text : new SearchedText(text, EvaluationContext.NONE);
   }
 
   @Override

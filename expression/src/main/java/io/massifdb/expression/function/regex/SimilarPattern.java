@@ -2,6 +2,7 @@ package io.massifdb.expression.function.regex;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.memory.LongLoop;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,7 +44,9 @@ final class SimilarPattern {
     // A named class nests brackets, and a closing bracket is literal as the first member.
     int brackets = 0;
     int firstMember = -1;
+    LongLoop loop = new LongLoop();
     for (int i = 0; i < pattern.length(); i++) {
+      loop.turn();
       char c = pattern.charAt(i);
       if (!escape.isEmpty() && pattern.startsWith(escape, i)) {
         i += escape.length();

@@ -11,6 +11,8 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.TextParser;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -215,10 +217,14 @@ public final class BinaryFunctions {
   private static byte[] trim(byte[] data, byte[] set, boolean left, boolean right) {
     int from = 0;
     int to = data.length;
-    while (left && from < to && indexOf(set, new byte[] {data[from]}) >= 0) {
+    boolean[] trimmed = new boolean[256];
+    for (byte member : set) {
+      trimmed[member & 0xff] = true;
+    }
+    while (left && from < to && trimmed[data[from] & 0xff]) {
       from++;
     }
-    while (right && to > from && indexOf(set, new byte[] {data[to - 1]}) >= 0) {
+    while (right && to > from && trimmed[data[to - 1] & 0xff]) {
       to--;
     }
     return Arrays.copyOfRange(data, from, to);
@@ -254,12 +260,10 @@ public final class BinaryFunctions {
   }
 
   private static int indexOf(byte[] data, byte[] wanted) {
-    for (int i = 0; i + wanted.length <= data.length; i++) {
-      if (Arrays.equals(data, i, i + wanted.length, wanted, 0, wanted.length)) {
-        return i;
-      }
-    }
-    return -1;
+    return LongTexts.indexOf(
+        new String(data, StandardCharsets.ISO_8859_1),
+        new String(wanted, StandardCharsets.ISO_8859_1),
+        0);
   }
 
   private static SqlException unknownEncoding(String name) {
@@ -273,7 +277,9 @@ public final class BinaryFunctions {
       case "base64" -> Base64.getMimeEncoder(76, new byte[] {'\n'}).encodeToString(data);
       case "escape" -> {
         StringBuilder out = new StringBuilder();
+        LongLoop loop = new LongLoop();
         for (byte next : data) {
+          loop.turn();
           int code = next & 0xff;
           if (code == 0 || code >= 0x80) {
             out.append(String.format(Locale.ROOT, "\\%03o", code));

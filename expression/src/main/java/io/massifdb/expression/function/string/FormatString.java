@@ -4,10 +4,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function;
+import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.admission.Work;
 import org.jspecify.annotations.Nullable;
 
 /// The function `format`: `%s`, `%I` and `%L` with positions, widths and the flag `-`.
@@ -26,7 +28,9 @@ final class FormatString {
   }
 
   String format() {
+    LongLoop loop = new LongLoop();
     while (at < format.length()) {
+      loop.turn();
       char c = format.charAt(at++);
       if (c != '%') {
         out.append(c);
@@ -148,6 +152,8 @@ final class FormatString {
   }
 
   private void append(String text, int width, boolean left) {
+    Work.checkpoint();
+    StringFunctions.requireLength((long) out.length() + Math.max(width, text.length()));
     int padding = Math.max(0, width - text.codePointCount(0, text.length()));
     if (left) {
       out.append(text).repeat(' ', padding);

@@ -13,6 +13,8 @@ import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.Casts;
@@ -45,7 +47,7 @@ public final class StringFunctions {
   }
 
   private static int[] points(String text) {
-    return text.codePoints().toArray();
+    return LongTexts.codePoints(text);
   }
 
   private static String part(int[] points, int from, int to) {
@@ -121,6 +123,7 @@ public final class StringFunctions {
           StringBuilder out = new StringBuilder();
           int[] points = points(text(a, 0));
           for (int i = points.length - 1; i >= 0; i--) {
+            LongLoop.turn(i);
             out.appendCodePoint(points[i]);
           }
           return out.toString();
@@ -152,7 +155,9 @@ public final class StringFunctions {
   public static List<String> split(String text, String delimiter) {
     List<String> parts = new ArrayList<>();
     int from = 0;
-    for (int at = text.indexOf(delimiter); at >= 0; at = text.indexOf(delimiter, from)) {
+    for (int at = LongTexts.indexOf(text, delimiter, 0);
+        at >= 0;
+        at = LongTexts.indexOf(text, delimiter, from)) {
       Headroom.requireNext(parts.size());
       parts.add(text.substring(from, at));
       from = at + delimiter.length();
@@ -183,13 +188,24 @@ public final class StringFunctions {
       return text;
     }
     long length = text.length();
-    if (replacement.length() > old.length()) {
-      for (int at = text.indexOf(old); at >= 0; at = text.indexOf(old, at + old.length())) {
-        length += replacement.length() - old.length();
-      }
+    LongLoop loop = new LongLoop();
+    int first = LongTexts.indexOf(text, old, 0);
+    if (first < 0) {
+      return text;
+    }
+    for (int at = first; at >= 0; at = LongTexts.indexOf(text, old, at + old.length())) {
+      loop.turn();
+      length += replacement.length() - old.length();
     }
     requireLength(length);
-    return text.replace(old, replacement);
+    StringBuilder out = new StringBuilder((int) length);
+    int from = 0;
+    for (int at = first; at >= 0; at = LongTexts.indexOf(text, old, from)) {
+      loop.turn();
+      out.append(text, from, at).append(replacement);
+      from = at + old.length();
+    }
+    return out.append(text, from, text.length()).toString();
   }
 
   private static void registerPadding(FunctionRegistry registry) {
@@ -223,6 +239,7 @@ public final class StringFunctions {
     int[] filler = points(fill);
     StringBuilder padding = new StringBuilder();
     for (int i = 0; i < wanted - points.length; i++) {
+      LongLoop.turn(i);
       padding.appendCodePoint(filler[i % filler.length]);
     }
     return left ? padding + text : text + padding;
@@ -238,10 +255,10 @@ public final class StringFunctions {
     int start = 0;
     int end = points.length;
     while (left && start < end && characters.indexOf(points[start]) >= 0) {
-      start++;
+      LongLoop.turn(start++);
     }
     while (right && end > start && characters.indexOf(points[end - 1]) >= 0) {
-      end--;
+      LongLoop.turn(end--);
     }
     return part(points, start, end);
   }
@@ -257,7 +274,12 @@ public final class StringFunctions {
 
   private static String mapCase(String text, IntUnaryOperator mapping) {
     StringBuilder out = new StringBuilder(text.length());
-    text.codePoints().map(mapping).forEach(out::appendCodePoint);
+    for (int at = 0, count = 0; at < text.length(); count++) {
+      LongLoop.turn(count);
+      int point = text.codePointAt(at);
+      out.appendCodePoint(mapping.applyAsInt(point));
+      at += Character.charCount(point);
+    }
     return out.toString();
   }
 
@@ -279,7 +301,9 @@ public final class StringFunctions {
           }
           StringBuilder out = new StringBuilder();
           boolean inWord = false;
+          LongLoop loop = new LongLoop();
           for (int point : points(text(a, 0))) {
+            loop.turn();
             out.appendCodePoint(
                 inWord ? Character.toLowerCase(point) : Character.toUpperCase(point));
             inWord = Character.isLetterOrDigit(point);
@@ -307,7 +331,8 @@ public final class StringFunctions {
               StringBuilder out = new StringBuilder();
               for (int i = 0; i < a.length; i++) {
                 Object next = a[i];
-                out.append(
+                LongTexts.append(
+                    out,
                     next == null
                         ? ""
                         : TextFormat.format(next, site.arguments().get(i), site.context()));
@@ -329,7 +354,7 @@ public final class StringFunctions {
                   parts.add(TextFormat.format(next, site.arguments().get(i), site.context()));
                 }
               }
-              return String.join(text(a, 0), parts);
+              return LongTexts.join(text(a, 0), parts);
             })
         .with(Flag.STABLE);
     registry.lax("format(text) text", (a, site) -> format(a, site)).with(Flag.STABLE);
@@ -354,7 +379,7 @@ public final class StringFunctions {
       registry.strict(
           name + "(text,text) int4",
           (a, _) -> {
-            int at = text(a, 0).indexOf(text(a, 1));
+            int at = LongTexts.indexOf(text(a, 0), text(a, 1), 0);
             return at < 0 ? 0L : text(a, 0).codePointCount(0, at) + 1L;
           });
     }
@@ -366,10 +391,12 @@ public final class StringFunctions {
           int[] from = points(text(a, 1));
           int[] to = points(text(a, 2));
           StringBuilder out = new StringBuilder();
+          LongLoop loop = new LongLoop();
           for (int point : points(text(a, 0))) {
+            loop.turn();
             int index = 0;
             while (index < from.length && from[index] != point) {
-              index++;
+              LongLoop.turn(index++);
             }
             if (index == from.length) {
               out.appendCodePoint(point);
@@ -426,7 +453,9 @@ public final class StringFunctions {
 
   private static String unescape(String text) {
     StringBuilder out = new StringBuilder();
+    LongLoop loop = new LongLoop();
     for (int i = 0; i < text.length(); i++) {
+      loop.turn();
       char c = text.charAt(i);
       if (c != '\\') {
         out.append(c);

@@ -5,6 +5,8 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.function.regex.SearchedText;
+import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
@@ -89,7 +91,7 @@ public final class CatalogSetSignatures {
 
   /// `pg_size_bytes`: a number and perhaps a unit.
   static long bytes(String text) {
-    Matcher match = SIZE.matcher(text.strip());
+    Matcher match = SIZE.matcher(SearchedText.of(text.strip()));
     if (!match.matches()) {
       throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "invalid size: \"" + text + "\"");
     }
@@ -105,7 +107,9 @@ public final class CatalogSetSignatures {
       }
     }
     BigDecimal bytes =
-        new BigDecimal(match.group(1)).multiply(BigDecimal.valueOf(1L << (10 * unit)));
+        TextParser.parseNumeric(match.group(1))
+            .value()
+            .multiply(BigDecimal.valueOf(1L << (10 * unit)));
     try {
       return bytes.setScale(0, RoundingMode.HALF_UP).longValueExact();
     } catch (ArithmeticException _) {
