@@ -9,4 +9,8 @@ public record DefinedCollation(long id, Collation collation, long ownerId) {
   public String name() {
     return collation.name();
   }
+
+  public DefinedCollation withOwner(long roleId) {
+    return new DefinedCollation(id, collation, roleId);
+  }
 }

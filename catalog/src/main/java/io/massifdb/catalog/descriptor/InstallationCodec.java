@@ -33,7 +33,8 @@ final class InstallationCodec {
           database
               .addExtensionsBuilder()
               .setName(it.extension().sqlName())
-              .setSchemaId(it.schemaId());
+              .setSchemaId(it.schemaId())
+              .setOwnerId(it.ownerId());
       Optional.ofNullable(it.comment()).ifPresent(message::setComment);
     }
     for (var each : installations.searchObjects()) {
@@ -89,7 +90,8 @@ final class InstallationCodec {
     return new InstalledExtension(
         requireNonNull(Extension.named(message.getName())),
         message.getSchemaId(),
-        message.hasComment() ? message.getComment() : null);
+        message.hasComment() ? message.getComment() : null,
+        message.getOwnerId());
   }
 
   private static Header header(SearchObject message) {

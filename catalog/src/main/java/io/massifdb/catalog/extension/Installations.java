@@ -6,6 +6,7 @@ import io.massifdb.expression.search.Dictionary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -64,5 +65,14 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
   public Installations withOwners(UnaryOperator<String> change) {
     return new Installations(
         extensions, Each.map(searchObjects, it -> it.withOwner(change.apply(it.owner()))));
+  }
+
+  /// Changes the owners of the extensions that have one of their own.
+  public Installations withOwnerIds(LongUnaryOperator change) {
+    return new Installations(
+        Each.map(
+            extensions,
+            it -> it.ownerId() == 0 ? it : it.withOwner(change.applyAsLong(it.ownerId()))),
+        searchObjects);
   }
 }

@@ -1,10 +1,25 @@
 package io.massifdb.catalog.extension;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.expression.extension.Extension;
 import org.jspecify.annotations.Nullable;
 
 /// What CREATE EXTENSION has recorded in a database.
 ///
 /// @param schemaId where its objects appear; 0 for `pg_catalog`
+/// @param ownerId 0 if it was created before format 7; the database's owner then owns it
+public record InstalledExtension(
+    Extension extension, long schemaId, @Nullable String comment, long ownerId) {
+  public InstalledExtension withOwner(long roleId) {
+    return new InstalledExtension(extension, schemaId, comment, roleId);
+  }
 
-public record InstalledExtension(Extension extension, long schemaId, @Nullable String comment) {}
+  /// The owner's name; empty if the role is gone.
+  public String owner(CatalogSnapshot catalog, long databaseId) {
+    return ownerId == 0
+        ? catalog.database(databaseId).map(DatabaseDescriptor::owner).orElse("")
+        : catalog.role(ownerId).map(RoleDescriptor::name).orElse("");
+  }
+}

@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Removes extensions and the objects of text search: RESTRICT names what needs them, CASCADE takes
 /// it along.
@@ -106,9 +105,8 @@ public final class ExtensionDrops {
     }
   }
 
-  /// DROP OWNED, or REASSIGN OWNED if there is an heir.
-  public static CatalogSnapshot withoutOwner(
-      String owner, @Nullable String heir, boolean cascade, DdlContext given) {
+  /// DROP OWNED for the objects of text search.
+  public static CatalogSnapshot withoutOwner(String owner, boolean cascade, DdlContext given) {
     DdlContext context = given;
     // Configurations first, since they may have the owner's dictionaries.
     for (SearchObject each :
@@ -116,12 +114,19 @@ public final class ExtensionDrops {
             .sorted(Comparator.comparing(SearchObject::kind))
             .toList()) {
       if (each.owner().equals(owner)) {
-        SchemaChange change =
-            heir == null
-                ? without(each, cascade, context)
-                : Extensions.store(
-                    context.database().installations().with(each.withOwner(heir)), context);
-        context = context.with(change.catalog());
+        context = context.with(without(each, cascade, context).catalog());
+      }
+    }
+    return context.catalog();
+  }
+
+  /// DROP OWNED, once the role's own users of its extensions are gone.
+  public static CatalogSnapshot withoutExtensionsOf(
+      long roleId, boolean cascade, DdlContext given) {
+    DdlContext context = given;
+    for (InstalledExtension each : given.database().installations().extensions()) {
+      if (each.ownerId() == roleId) {
+        context = context.with(without(each.extension(), cascade, context).catalog());
       }
     }
     return context.catalog();

@@ -9,28 +9,33 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.type.TypeDrops;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE, ALTER, DROP and COMMENT ON EXTENSION. All are trusted, in PostgreSQL's term: whoever may
-/// create in the database may install one. It then belongs to the database's owner.
+/// create in the database may install one. That role then owns it.
 public final class Extensions {
   private Extensions() {}
 
-  /// @param storable whether the cluster's format version has extensions
-  public static SchemaChange define(ExtensionChange change, boolean storable, DdlContext context) {
+  /// @param active whether the cluster's format version has a feature
+  public static SchemaChange define(
+      ExtensionChange change, Predicate<FormatFeature> active, DdlContext context) {
     return switch (change) {
-      case ExtensionChange.Create it -> create(it, storable, context);
+      case ExtensionChange.Create it -> create(it, active, context);
       case ExtensionChange.Update it -> update(it, context);
       case ExtensionChange.Move it -> move(it, context);
       case ExtensionChange.Drop it -> drop(it, context);
@@ -51,7 +56,7 @@ public final class Extensions {
   }
 
   private static SchemaChange create(
-      ExtensionChange.Create create, boolean storable, DdlContext context) {
+      ExtensionChange.Create create, Predicate<FormatFeature> active, DdlContext context) {
     Extension extension = create.extension();
     boolean lenient = extension.isAlwaysAccepted();
     if (extension.isPermanent() || context.database().installations().find(extension) != null) {
@@ -61,7 +66,9 @@ public final class Extensions {
       }
       throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
     }
-    if (lenient && (!storable || !context.rights().may("create", context.database()))) {
+    if (lenient
+        && (!active.test(FormatFeature.STORED_EXTENSIONS)
+            || !context.rights().may("create", context.database()))) {
       return unchanged("CREATE", extension, context);
     }
     if (!context.rights().may("create", context.database())) {
@@ -82,7 +89,10 @@ public final class Extensions {
     }
     return install(
         new InstalledExtension(
-            extension, schemaId(schema, extension, context), extension.comment()),
+            extension,
+            schemaId(schema, extension, context),
+            extension.comment(),
+            active.test(FormatFeature.OWNERS_BY_ID) ? Owners.idOfUser(context) : 0),
         context);
   }
 
@@ -143,7 +153,10 @@ public final class Extensions {
   }
 
   private static void requireOwner(String name, DdlContext context) {
-    if (!context.rights().may("create", context.database())) {
+    InstalledExtension found = find(name, context);
+    if (found != null) {
+      context.requireOwner("extension", name, found.owner(context.catalog(), context.databaseId()));
+    } else if (!context.rights().may("create", context.database())) {
       context.requireOwner("extension", name, context.database().owner());
     }
   }
@@ -168,11 +181,19 @@ public final class Extensions {
           SqlState.FEATURE_NOT_SUPPORTED,
           "extension \"" + move.name() + "\" does not support SET SCHEMA");
     }
+    boolean mayCreate =
+        move.schema().equals(SystemSchemas.PG_CATALOG)
+            ? context.rights().isUnrestricted()
+            : context.rights().may("create", context.schemaNamed(move.schema()));
+    if (!mayCreate) {
+      throw Rights.denied("schema", move.schema());
+    }
     return install(
         new InstalledExtension(
             found.extension(),
             schemaId(move.schema(), found.extension(), context),
-            found.comment()),
+            found.comment(),
+            found.ownerId()),
         context);
   }
 
@@ -183,7 +204,9 @@ public final class Extensions {
       return SchemaChange.of(context.catalog());
     }
     requireOwner(name, context);
-    return install(new InstalledExtension(found.extension(), found.schemaId(), text), context);
+    return install(
+        new InstalledExtension(found.extension(), found.schemaId(), text, found.ownerId()),
+        context);
   }
 
   private static SchemaChange drop(ExtensionChange.Drop drop, DdlContext context) {

@@ -67,6 +67,11 @@ public final class IdAssignment {
 
   private void collect() {
     boolean withRoles = selection.request().isOfCluster();
+    if (!withRoles) {
+      for (String owner : StandInRoles.needed(selection, target)) {
+        source.role(owner).filter(it -> !it.isBootstrap()).ifPresent(it -> renumbered.add(it.id()));
+      }
+    }
     Renumbering collector =
         new Renumbering(
             id -> {

@@ -11,14 +11,19 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
  * Leaves in a descriptor only the roles that the restoring cluster has. The user takes the place of
- * a missing owner, and what was granted to a missing role is dropped.
+ * a missing owner unless {@link StandInRoles} forbids it, and what was granted to a missing role is
+ * dropped.
  */
 final class KnownRoles {
   private final Selection selection;
@@ -26,23 +31,72 @@ final class KnownRoles {
   private final CatalogSnapshot target;
   private final SortedSet<String> missing = new TreeSet<>();
 
+  /// By the name of a missing owner of code, the name that owns its objects.
+  private final Map<String, String> standIns = new TreeMap<>();
+
   KnownRoles(Selection selection, IdMap ids, CatalogSnapshot target) {
     this.selection = selection;
     this.ids = ids;
     this.target = target;
   }
 
-  /** The names of the roles that were taken out so far. */
-  SortedSet<String> missing() {
-    return missing;
+  /// The target with the stand-in roles. Call it before [#within].
+  CatalogSnapshot addStandIns() {
+    CatalogSnapshot catalog = target;
+    for (String owner : StandInRoles.needed(selection, target)) {
+      RoleDescriptor old = selection.source().role(owner).orElse(null);
+      if (old == null) {
+        standIns.put(owner, owner); // a trusted user, who had no role in the backup either
+      } else if (ids.isRenumbered(old.id())) {
+        RoleDescriptor role = StandInRoles.of(owner, ids.id(old.id()), catalog);
+        catalog = catalog.with(role);
+        standIns.put(owner, role.name());
+      } else if (!old.isBootstrap()) {
+        throw new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + owner + "\" does not exist")
+            .withHint("Run the restore again.");
+      }
+    }
+    return catalog;
+  }
+
+  /// Tells of each role that was taken out so far.
+  List<String> remarks() {
+    return missing.stream()
+        .map(role ->
+            "role \"%s\" does not exist: its privileges are left out, and \"%s\" owns its objects"
+                .formatted(role, heir(role)))
+        .toList();
+  }
+
+  private String heir(String role) {
+    return standIns.getOrDefault(role, selection.request().user());
+  }
+
+  /// The ids of owners are still the backup's, and that of a missing role may be another's here.
+  private long ownerId(long id) {
+    boolean hasStandIn =
+        selection.source().role(id).filter(it -> standIns.containsKey(it.name())).isPresent();
+    return isKnown(id) || hasStandIn ? id : RoleDescriptor.BOOTSTRAP_ID;
+  }
+
+  /// Changes only the owners of a database's installations or of a schema's collations.
+  Descriptor withinParts(Descriptor descriptor) {
+    return switch (descriptor) {
+      case DatabaseDescriptor it ->
+          it.withInstallations(
+              it.installations().withOwners(this::owner).withOwnerIds(this::ownerId));
+      case SchemaDescriptor it ->
+          it.withCollations(
+              Each.map(it.collations(), each -> each.withOwner(ownerId(each.ownerId()))));
+      default -> descriptor;
+    };
   }
 
   Descriptor within(Descriptor descriptor) {
-    return switch (descriptor) {
+    return switch (withinParts(descriptor)) {
       case DatabaseDescriptor it ->
           it.withOwner(owner(it.owner()))
               .withPrivileges(grants(it.privileges()))
-              .withInstallations(it.installations().withOwners(this::owner))
               .withPublications(
                   Each.map(it.publications(), each -> each.withOwner(owner(each.owner()))))
               .withLanguages(it.languages().map(this::grants))
@@ -76,7 +130,7 @@ final class KnownRoles {
       return name;
     }
     missing.add(name);
-    return user;
+    return heir(name);
   }
 
   private List<Privilege> grants(List<Privilege> privileges) {

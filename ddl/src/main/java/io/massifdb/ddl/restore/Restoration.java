@@ -52,10 +52,10 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
       return new Restoration(ClusterRestoration.of(selection, ids, renumbering, target), remarks);
     }
     KnownRoles roles = new KnownRoles(selection, ids, target);
-    CatalogSnapshot catalog = target;
+    CatalogSnapshot catalog = roles.addStandIns();
     for (Descriptor old : selection.descriptors()) {
       if (ids.exists(old.id())) {
-        Descriptor wanted = renumbering.of(old);
+        Descriptor wanted = renumbering.of(roles.withinParts(old));
         requireUsable(old, wanted, selection, target);
         if (wanted instanceof SchemaDescriptor schema) {
           catalog = RestoredCollations.added(schema, catalog);
@@ -77,11 +77,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
         catalog = catalog.with(new DescriptorChange(null, added.withVersion(1)));
       }
     }
-    for (String role : roles.missing()) {
-      remarks.add(
-          "role \"%s\" does not exist: its privileges are left out, and \"%s\" owns its objects"
-              .formatted(role, selection.request().user()));
-    }
+    remarks.addAll(roles.remarks());
     return new Restoration(catalog, remarks);
   }
 

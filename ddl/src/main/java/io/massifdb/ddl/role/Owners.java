@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
@@ -19,14 +20,18 @@ import io.massifdb.ddl.extension.ExtensionDrops;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
+import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** What a role owns and may: REASSIGN OWNED, DROP OWNED, and whether the role can go. */
@@ -38,14 +43,11 @@ public final class Owners {
     for (SqlIdentifier name : statement.roles()) {
       RoleDescriptor role = context.role(context.roleName(name));
       SqlIdentifier newOwner = statement.newOwner();
-      String heir = newOwner == null ? null : context.roleName(newOwner);
-      catalog =
-          ExtensionDrops.withoutOwner(
-              role.name(), heir, statement.cascade(), context.with(catalog));
+
       catalog =
           newOwner == null
               ? withoutPrivileges(dropped(role, statement.cascade(), context.with(catalog)), role)
-              : reassigned(role.name(), context.roleName(newOwner), context.databaseId(), catalog);
+              : handedOver(role, context.roleName(newOwner), context.with(catalog));
     }
     return SchemaChange.of(catalog);
   }
@@ -71,7 +73,10 @@ public final class Owners {
       }
     }
     catalog = Policies.withoutRole(role.id(), context.databaseId(), catalog);
-    for (SchemaDescriptor schema : context.catalog().schemas(context.databaseId())) {
+    catalog = ExtensionDrops.withoutOwner(role.name(), cascade, context.with(catalog));
+    catalog = ExtensionDrops.withoutExtensionsOf(role.id(), cascade, context.with(catalog));
+    catalog = CollationDefinitions.withoutOwned(role.id(), cascade, context.with(catalog));
+    for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
       if (schema.owner().equals(role.name())) {
         catalog = Drops.withoutSchema(schema, cascade, context.with(catalog));
       }
@@ -85,7 +90,55 @@ public final class Owners {
     return domain != null && domain.defaultSql() != null;
   }
 
-  /** With everything of an owner in one database under another. */
+  /// REASSIGN OWNED: the role's objects in this database, and its databases.
+  private static CatalogSnapshot handedOver(RoleDescriptor role, String heir, DdlContext context) {
+    long heirId = idOf(heir, context.catalog());
+    LongUnaryOperator owner = id -> id == role.id() ? heirId : id;
+    CatalogSnapshot catalog =
+        reassigned(role.name(), heir, context.databaseId(), context.catalog());
+    catalog = withInstallations(context.databaseId(), it -> it.withOwnerIds(owner), catalog);
+    for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
+      if (hasCollationOf(role, schema)) {
+        catalog =
+            catalog.with(
+                schema.withCollations(
+                    Each.map(
+                        schema.collations(), it -> it.withOwner(owner.applyAsLong(it.ownerId())))));
+      }
+    }
+    // PostgreSQL reassigns nothing of the bootstrap role, which owns databases of other users too.
+    for (DatabaseDescriptor database : catalog.databases()) {
+      if (database.owner().equals(role.name()) && !role.isBootstrap()) {
+        catalog = catalog.with(database.withOwner(heir));
+      }
+    }
+    return catalog;
+  }
+
+  private static boolean hasCollationOf(RoleDescriptor role, SchemaDescriptor schema) {
+    return Each.any(schema.collations(), it -> it.ownerId() == role.id());
+  }
+
+  private static CatalogSnapshot withInstallations(
+      long databaseId, UnaryOperator<Installations> change, CatalogSnapshot catalog) {
+    DatabaseDescriptor database = catalog.database(databaseId).orElseThrow();
+    Installations changed = change.apply(database.installations());
+    return changed.equals(database.installations())
+        ? catalog
+        : catalog.with(database.withInstallations(changed));
+  }
+
+  /// The id under which the current user owns objects.
+  public static long idOfUser(DdlContext context) {
+    return idOf(context.user(), context.catalog());
+  }
+
+  /// A trusted user without a role acts as the bootstrap superuser.
+  private static long idOf(String user, CatalogSnapshot catalog) {
+    return catalog.role(user).map(RoleDescriptor::id).orElse(RoleDescriptor.BOOTSTRAP_ID);
+  }
+
+  /// Changes the owner of those objects of one database that store its name.
   static CatalogSnapshot reassigned(
       String oldOwner, String newOwner, long databaseId, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
@@ -99,6 +152,9 @@ public final class Owners {
         result = result.with(relation.ownedBy(newOwner));
       }
     }
+    result =
+        withInstallations(
+            databaseId, all -> all.withOwners(it -> it.equals(oldOwner) ? newOwner : it), result);
     return Publications.reassigned(oldOwner, newOwner, databaseId, result);
   }
 
@@ -178,6 +234,8 @@ public final class Owners {
                     it.owner().equals(name)
                         || mentions(it.privileges(), role)
                         || DefaultGrants.mentions(it, role)
+                        || Each.any(
+                            it.installations().extensions(), each -> each.ownerId() == role.id())
                         || mentions(it.languages().all(), role)
                         || it.installations().searchObjects().stream()
                             .anyMatch(each -> each.owner().equals(name))
@@ -185,7 +243,10 @@ public final class Owners {
             || catalog.schemas().stream()
                 // A temporary schema belongs to its session, whichever role made it.
                 .filter(it -> !CatalogNames.isTemporary(it.name()))
-                .anyMatch(it -> it.owner().equals(name) || mentions(it.privileges(), role))
+                .anyMatch(it ->
+                    it.owner().equals(name)
+                        || hasCollationOf(role, it)
+                        || mentions(it.privileges(), role))
             || catalog.relations().stream()
                 .anyMatch(it ->
                     it.owner().equals(name)

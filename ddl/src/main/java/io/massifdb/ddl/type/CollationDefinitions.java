@@ -66,8 +66,7 @@ public final class CollationDefinitions {
       }
     }
     DefinedCollation defined =
-        new DefinedCollation(
-            TypeDefinitions.newOid(context), collation, context.role(context.user()).id());
+        new DefinedCollation(TypeDefinitions.newOid(context), collation, Owners.idOfUser(context));
     return SchemaChange.of(with(defined, schema, context.catalog()));
   }
 
@@ -122,9 +121,7 @@ public final class CollationDefinitions {
     DefinedCollation defined = found.defined();
     long owner = context.role(Owners.newOwner(set.owner(), context)).id();
     List<DefinedCollation> all =
-        Each.map(
-            found.schema().collations(),
-            it -> it.equals(defined) ? new DefinedCollation(it.id(), it.collation(), owner) : it);
+        Each.map(found.schema().collations(), it -> it.equals(defined) ? it.withOwner(owner) : it);
     return SchemaChange.of(context.catalog().with(found.schema().withCollations(all)));
   }
 
@@ -210,6 +207,19 @@ public final class CollationDefinitions {
       change = change.then(SchemaChange.of(without(found, now.catalog())));
     }
     return change;
+  }
+
+  /// DROP OWNED, once the role's own relations are gone.
+  public static CatalogSnapshot withoutOwned(long roleId, boolean cascade, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (Found each : known(context).all()) {
+      if (each.defined().ownerId() == roleId) {
+        Found found = new Found(catalog.schema(each.schema().id()).orElseThrow(), each.defined());
+        requireUnused(found, cascade, catalog);
+        catalog = without(found, catalog);
+      }
+    }
+    return catalog;
   }
 
   /** For DROP SCHEMA, when the relations of the schema are gone from the catalog. */

@@ -5,6 +5,8 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.server.seam.archive.NodeDestinations;
+import io.massifdb.testkit.SimulatedDestinations;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -270,5 +272,65 @@ class WhoseRightsTest {
     assertThat(rows(user, "SELECT v FROM t" + then)).containsExactly("a");
     administer("DELETE FROM members");
     denied(user, "SELECT v FROM t" + then);
+  }
+
+  @Test
+  void aLargeObjectOfThePastNeedsItsOwnerThenAndNow() throws Exception {
+    run(user, "SELECT lo_from_bytea(1, 'a'), lo_from_bytea(2, 'b')");
+    administer("SELECT lo_from_bytea(3, 'c')");
+    String then = moment();
+    administer("ALTER LARGE OBJECT 2 OWNER TO massif", "SELECT lo_unlink(3)");
+    run(user, "SELECT lo_unlink(1), lo_create(3)");
+    assertThat(rows(user, "SELECT lo_get(n) FROM (VALUES (1::oid)) v (n)" + then))
+        .containsExactly("\\x61");
+    denied(user, "SELECT lo_get(n) FROM (VALUES (2::oid)) v (n)" + then);
+    denied(user, "SELECT lo_get(n) FROM (VALUES (3::oid)) v (n)" + then);
+  }
+
+  @Test
+  void aNewRoleGetsNoLargeObjectByItsName() throws SQLException {
+    try (Connection visitor = CLUSTER.connect(0, "visitor", name)) {
+      run(visitor, "SELECT lo_create(1)");
+    }
+    administer("CREATE ROLE visitor", "SET ROLE visitor");
+    denied(admin, "SELECT lo_get(1)");
+  }
+
+  @Test
+  void restoredCodeOfAMissingRoleGetsAStandIn() throws SQLException {
+    administer(
+        "GRANT CREATE ON DATABASE @ TO @",
+        "CREATE ROLE plain",
+        "CREATE TABLE data (id serial)",
+        "ALTER TABLE data OWNER TO plain");
+    run(
+        user,
+        "CREATE FUNCTION who() RETURNS text SECURITY DEFINER RETURN current_user",
+        "CREATE VIEW peek AS TABLE t",
+        "CREATE TABLE own AS SELECT 1",
+        "CREATE VIEW of_own AS TABLE own",
+        "CREATE EXTENSION hstore",
+        "SELECT lo_create(1)");
+    try (var _ = NodeDestinations.mount("owners", new SimulatedDestinations())) {
+      administer(
+          "BACKUP DATABASE @ INTO 'owners://b'",
+          "DROP OWNED BY @, plain",
+          "DROP ROLE @, plain",
+          "RESTORE DATABASE @ FROM LATEST IN 'owners://b' WITH new_db_name = 'without'",
+          "CREATE ROLE @",
+          "RESTORE DATABASE @ FROM LATEST IN 'owners://b' WITH new_db_name = 'again'");
+    }
+    String owners =
+        "SELECT who() UNION SELECT pg_get_userbyid(lomowner) FROM pg_largeobject_metadata UNION"
+            + " SELECT pg_get_userbyid(extowner) FROM pg_extension WHERE extname = 'hstore'";
+    try (Connection without = CLUSTER.connect(0, "massif", "without");
+        Connection again = CLUSTER.connect(0, "massif", "again")) {
+      assertThat(rows(without, owners)).containsExactly("restored_" + name);
+      assertThat(rows(again, owners)).containsExactly(name);
+      assertThat(rows(without, "TABLE of_own")).containsExactly("1");
+      denied(without, "TABLE peek");
+      assertThat(rows(without, "SELECT tableowner FROM pg_tables WHERE tablename = 'data'"))
+          .containsExactly("massif");
+    }
   }
 }

@@ -58,10 +58,7 @@ final class DdlDispatcher {
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
       case Statement.DefinePolicy define -> Policies.define(define.change(), context);
       case Statement.DefineExtension define ->
-          Extensions.define(
-              define.change(),
-              services.version().confirmActive(FormatFeature.STORED_EXTENSIONS),
-              context);
+          Extensions.define(define.change(), services.version()::confirmActive, context);
       case Statement.DefinePublication define -> Publications.define(define.change(), context);
       case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
       case Statement.DefineTrigger define -> Triggers.define(define.change(), context);

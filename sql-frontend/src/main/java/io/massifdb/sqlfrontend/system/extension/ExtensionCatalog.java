@@ -52,7 +52,10 @@ public final class ExtensionCatalog {
 
   private final Map<Extension, InstalledExtension> installed = new EnumMap<>(Extension.class);
 
+  private final DatabaseView database;
+
   public ExtensionCatalog(DatabaseView database) {
+    this.database = database;
     names(database).installations().extensions().forEach(it -> installed.put(it.extension(), it));
     long fallback =
         database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
@@ -60,7 +63,8 @@ public final class ExtensionCatalog {
         new DependencyGraph(database.catalog()).referencedBy(database.tables())) {
       Extension extension = used.extension();
       if (extension != null && !extension.isPermanent() && !installed.containsKey(extension)) {
-        installed.put(extension, new InstalledExtension(extension, fallback, extension.comment()));
+        installed.put(
+            extension, new InstalledExtension(extension, fallback, extension.comment(), 0));
       }
     }
   }
@@ -154,11 +158,14 @@ public final class ExtensionCatalog {
   }
 
   private void fillInstalled(RowSet rows) {
-    for (Extension extension : installed.keySet()) {
+    for (InstalledExtension each : installed.values()) {
+      Extension extension = each.extension();
       rows.add()
           .set("oid", oid(extension))
           .set("extname", extension.sqlName())
-          .set("extowner", DatabaseView.BOOTSTRAP_ROLE)
+          .set(
+              "extowner",
+              database.roleOid(each.owner(database.catalog(), database.context().databaseId())))
           .set("extnamespace", namespace(extension))
           .set("extrelocatable", true)
           .set("extversion", extension.version());
