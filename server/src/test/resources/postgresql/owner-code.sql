@@ -46,6 +46,8 @@ ALTER TABLE by_index ALTER p TYPE smallint USING p + 0 * nextval('private_number
 ALTER TABLE by_check ADD n bigint DEFAULT nextval('private_numbers');
 ALTER TABLE by_check ALTER n TYPE int USING nextval('private_numbers');
 SELECT * FROM by_check;
+ALTER TABLE by_domain ADD n bigint DEFAULT nextval('private_numbers');
+SELECT * FROM by_domain;
 -- Maintenance is restricted also for the owner.
 SET ROLE oc_tenant;
 CREATE TABLE orders (command text);

@@ -134,6 +134,9 @@ final class ColumnBackfill {
       boolean copied = column.state().isPublic() && !computed.contains(column.id());
       ColumnDescriptor shown =
           copied ? column.withHidden(false).withFilling(Filling.DEFAULT).withDefault(null) : column;
+      if (copied && !replaced.containsKey(column.id())) {
+        shown = shown.withType(StoredCode.withoutDomain(column.type()));
+      }
       columns.add(
           table.primary().columnIds().contains(column.id()) ? shown : shown.withNullable(true));
     }

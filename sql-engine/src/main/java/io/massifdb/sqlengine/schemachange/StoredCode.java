@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.SqlType;
 
@@ -16,10 +17,22 @@ final class StoredCode {
   /// @param movesKeys whether the primary key changes, so that all index entries are written again
   static boolean runsInRewrite(
       TableDescriptor before, TableDescriptor after, boolean movesKeys, CatalogSnapshot catalog) {
-    return Each.any(after.columns(), it -> mayHaveChecks(it.type()))
+    return Each.any(
+            after.columns(),
+            it ->
+                mayHaveChecks(
+                    movesKeys || before.findColumn(it.id()).isEmpty()
+                        ? it.type()
+                        : withoutDomain(it.type())))
         || Each.any(before.publicColumns(), it -> mayBeCast(it, after))
         || Each.any(
             PartitionTree.lineage(catalog, after), it -> computesByUserObject(it, movesKeys));
+  }
+
+  /// The type as which a backfill copies an unchanged column, so that no check runs again.
+  static SqlType withoutDomain(SqlType type) {
+    DomainType domain = type.domain();
+    return domain == null ? type : withoutDomain(domain.base());
   }
 
   /// A domain has checks, and a composite, range or array type may hold a domain.
