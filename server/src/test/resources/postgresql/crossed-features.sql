@@ -13,6 +13,7 @@ ALTER TABLE fees ATTACH PARTITION fees_2 FOR VALUES IN (2);
 ALTER TABLE fees_1 ADD CONSTRAINT capped CHECK (n < (9)::numeric);
 ALTER TABLE fees ADD CONSTRAINT capped CHECK (n < 9);
 INSERT INTO fees VALUES (1, 'a', 1);
+ALTER TABLE fees ADD EXCLUDE USING gist (int4range(k, k + 1) WITH &&);
 -- A policy with a sub-query leaves the triggers and key checks of its statement alone.
 CREATE ROLE crossed_clerk;
 CREATE TABLE ceilings AS SELECT 9 AS most;

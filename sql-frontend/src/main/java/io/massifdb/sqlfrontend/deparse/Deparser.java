@@ -118,8 +118,11 @@ public final class Deparser {
     return TextFormat.format(value, type, session);
   }
 
-  /// As the key of an index: in parentheses unless it looks like a call.
+  /// As the key of an index: in parentheses unless it looks like a call or is a collated column.
   public String indexKey(Definition definition, Style style) {
+    if (DefinitionTree.of(definition).getFirst().expression() instanceof Expr.Collate it && it.operand() instanceof Expr.ColumnRef) {
+      return shown(definition, Style.PRETTY);
+    }
     Printed key = show(definition, style, 0);
     return key.shape() == Shape.CALL || key.shape() == Shape.KEYWORD_CALL
         ? key.text()
