@@ -120,7 +120,8 @@ public final class Deparser {
 
   /// As the key of an index: in parentheses unless it looks like a call or is a collated column.
   public String indexKey(Definition definition, Style style) {
-    if (DefinitionTree.of(definition).getFirst().expression() instanceof Expr.Collate it && it.operand() instanceof Expr.ColumnRef) {
+    if (DefinitionTree.of(definition).getFirst().expression() instanceof Expr.Collate it
+        && it.operand() instanceof Expr.ColumnRef) {
       return shown(definition, Style.PRETTY);
     }
     Printed key = show(definition, style, 0);

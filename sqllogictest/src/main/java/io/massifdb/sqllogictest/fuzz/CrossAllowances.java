@@ -16,7 +16,9 @@ final class CrossAllowances {
               "a deferrable arbiter before the first row",
               ".* ON CONFLICT DO NOTHING.*",
               "55000",
-              "deferrable"));
+              "deferrable"),
+          new Limit(
+              "an upsert of a row that a barrier view hides", ".* DO UPDATE .*", "55000", "hides"));
 
   private CrossAllowances() {}
 
@@ -46,6 +48,12 @@ final class CrossAllowances {
         && isInvalidDdl(first)
         && isInvalidDdl(second)) {
       return Optional.of("both refuse DDL, with " + first.state() + " and " + second.state());
+    }
+    if (expected instanceof Failure first
+        && first.state().equals("42501")
+        && actual instanceof Failure second
+        && second.message().contains("does not have a replica identity")) {
+      return Optional.of("both refuse a write that lacks a privilege and a replica identity");
     }
     // A statement that breaks several rules may report any of them.
     return expected instanceof Failure first
