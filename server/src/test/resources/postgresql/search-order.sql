@@ -55,6 +55,9 @@ CREATE TYPE late.shade AS ENUM ('dark');
 SET search_path = early, late;
 ALTER TABLE thing ADD COLUMN s shade;
 INSERT INTO thing VALUES (1, 'dark') RETURNING s, 'a'::thing;
+CREATE TYPE "Interval" AS ENUM ('monthly');
+CREATE VIEW plan AS SELECT 'monthly'::"Interval" AS every, '1 day'::interval AS pause;
+SELECT pg_typeof(every), pg_typeof(pause), pg_get_viewdef('plan') FROM plan;
 -- section: extensions and pg_catalog
 CREATE EXTENSION pg_trgm SCHEMA early;
 CREATE EXTENSION citext SCHEMA early;

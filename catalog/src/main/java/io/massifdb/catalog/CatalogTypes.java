@@ -78,7 +78,9 @@ public final class CatalogTypes {
         .type(name)
         .filter(own -> {
           SqlType builtIn = added(name, new CatalogExtensions(order.catalog(), order.databaseId()));
-          return builtIn == null || hides(own, builtIn, name, order);
+          return builtIn == null
+              || hasUpperCase(name.getLast())
+              || hides(own, builtIn, name, order);
         });
   }
 
@@ -87,6 +89,11 @@ public final class CatalogTypes {
   public static boolean isLookedUp(SqlType type) {
     return type.kind().category() != 'V'
         && (type.isArray() ? type.elementType() : type).kind().dataType() != null;
+  }
+
+  /// No built-in type has such a name.
+  public static boolean hasUpperCase(String name) {
+    return name.chars().anyMatch(Character::isUpperCase);
   }
 
   private static boolean hides(

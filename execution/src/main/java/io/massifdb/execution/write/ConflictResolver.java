@@ -18,6 +18,7 @@ import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -39,6 +40,10 @@ final class ConflictResolver {
   private final IndexValues arbiterValues;
   private final LeavingKeys leaving;
   private final RowConstraints constraints;
+
+  /// The check options of views, which hold for a proposed row only if it is inserted.
+  private final @Nullable RowConstraints checkOptions;
+
   private final List<IndexLayout> arbiters;
   private final List<Exclusion> exclusions;
   private final @Nullable ConflictUpdate update;
@@ -76,6 +81,8 @@ final class ConflictResolver {
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.constraints = RowConstraints.afterConflict(table, checks, context);
+    List<RowCheck> ofViews = Each.filter(checks, it -> it.kind() == CheckKind.VIEW);
+    this.checkOptions = ofViews.isEmpty() ? null : new RowConstraints(table, ofViews, context);
     this.arbiters =
         table.indexes().stream()
             .filter(IndexLayout::unique)
@@ -202,6 +209,9 @@ final class ConflictResolver {
   }
 
   private @Nullable Object[] insert(@Nullable Object[] row) {
+    if (checkOptions != null) {
+      checkOptions.testChecks(batchOf(row));
+    }
     indexValues.ofNew(row);
     writer.insert(row);
     references.written(null, row);
@@ -251,9 +261,10 @@ final class ConflictResolver {
     @Nullable Object[] row =
         triggers.before(
             Trigger.Event.UPDATE, present, generated.cleared(new RowWrites(assigned).row(0)));
-    if (row == null) {
-      return null;
-    }
+    return row == null ? null : batchOf(row);
+  }
+
+  private Batch batchOf(@Nullable Object[] row) {
     BatchBuilder one = new BatchBuilder(table.columns().stream().map(TableColumn::type).toList());
     one.appendDatums(row);
     return one.take();

@@ -8,6 +8,7 @@ import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
@@ -16,6 +17,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;
@@ -63,7 +65,11 @@ public final class InsertOperator extends WritingOperator {
     this.changed = changed;
     this.row = new Expressions(plan.row());
     this.checks = postponeViewChecks(plan.checks());
-    this.constraints = new RowConstraints(table, checks, context);
+    this.constraints =
+        new RowConstraints(
+            table,
+            Each.filter(checks, it -> plan.conflict() == null || it.kind() != CheckKind.VIEW),
+            context);
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =

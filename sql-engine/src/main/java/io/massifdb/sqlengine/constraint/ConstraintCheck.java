@@ -102,7 +102,7 @@ public final class ConstraintCheck {
       find(
           Kind.CHECK_VIOLATION,
           "partition constraint",
-          "NOT (" + bounds + ")",
+          "NOT (" + StoredText.resolved(bounds) + ")",
           StoredText.ownColumns(bounds));
     }
     for (ForeignKey key : foreignKeys) {

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.schemachange;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -82,10 +82,7 @@ record DdlValues(
       return name(type.declaredElement()) + "[]";
     }
     Extension owner = Extension.of(type);
-    return owner == null
-        ? type.sqlName()
-        : new CatalogExtensions(catalog, session.databaseId()).qualifier(owner, List.of())
-            + type.sqlName();
+    return owner == null ? type.sqlName() : SystemSchemas.PG_CATALOG + "." + type.sqlName();
   }
 
   @Override

@@ -101,7 +101,12 @@ final class TypeNames {
     if (type != null && parts.size() == 1 && !word.stored && CatalogTypes.isLookedUp(type)) {
       return SqlType.named(parts);
     }
-    if (type == null) {
+    // A quoted name such as "Date" means the built-in type only if no user's type has that
+    // spelling.
+    if (type == null
+        || (parts.size() == 1
+            && CatalogTypes.hasUpperCase(name)
+            && !in.at(MassifGrammarConstants.LPAREN))) {
       return SqlType.named(parts);
     }
     if (type.kind().isPolymorphic()) {
