@@ -29,6 +29,7 @@ import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +114,10 @@ public final class IndexDefinition {
               element.nullsFirst(),
               ownCollation ? ColumnTypes.keptCollation(collation, context) : ""));
       parts.add(named == null ? nameOf(element.expression().node()) : last(named));
+    }
+    for (Statement.IndexElement element : statement.elements()) {
+      Optional.ofNullable(element.operatorClass())
+          .ifPresent(it -> context.order().requireUsage(it.names, context.rights()));
     }
     IndexMethod method =
         IndexMethods.of(

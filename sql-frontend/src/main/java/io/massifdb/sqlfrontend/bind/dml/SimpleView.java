@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.expression.ColumnNames;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -143,6 +144,8 @@ record SimpleView(
   /// The row of the view over that of the relation below.
   RangeEntry entry(Scope inside, List<Column> row, String schema) {
     List<Attribute> below = columns(inside);
+    // As in a query, reading any column takes the owner's SELECT on all that the view shows.
+    List<Attribute> unread = new ArrayList<>(Each.filter(below, it -> it.origin() != null));
     List<Attribute> attributes = new ArrayList<>();
     for (ColumnDescriptor column : descriptor.columns()) {
       Attribute shown = below.get(attributes.size());
@@ -154,6 +157,9 @@ record SimpleView(
               true,
               position -> {
                 access.reads(descriptor, column.id());
+                while (!unread.isEmpty()) {
+                  var _ = unread.removeLast().read(position);
+                }
                 return shown.read(position);
               }));
     }
