@@ -4,6 +4,11 @@ SELECT indexrelid::regclass::text, indnullsnotdistinct FROM pg_index WHERE indre
 -- A default may be a comparison.
 CREATE TABLE switches (id int, lit boolean DEFAULT 1 < 2 NOT NULL);
 INSERT INTO switches VALUES (1) RETURNING *;
+-- A constant keeps the fields of its interval type.
+ALTER TABLE switches ADD delay interval day DEFAULT '3' CHECK (delay < '3 days 1:00');
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'switches'::regclass ORDER BY adnum;
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'switches'::regclass;
+INSERT INTO switches VALUES (2) RETURNING *;
 -- Checks are the same whether or not their conversions are written out.
 CREATE TABLE fees (k int, s varchar(9) CONSTRAINT named CHECK (s <> ''), n numeric CONSTRAINT paid CHECK (n > 1)) PARTITION BY LIST (k);
 CREATE TABLE fees_1 (LIKE fees INCLUDING CONSTRAINTS);

@@ -53,7 +53,8 @@ final class Literals {
   /// @param label whether the type is to be said
   Printed untyped(Expr.Literal literal, SqlType type, boolean label) {
     boolean known = ObjectTexts.hasName(type);
-    SqlType plain = type.withoutModifiers();
+    // The fields of an interval belong to the constant, as in PostgreSQL.
+SqlType plain = type.kind() == TypeKind.INTERVAL ? type.base() : type.withoutModifiers();
     String cast = known && label ? "::" + objects.of(plain) : "";
     if (literal.kind() == Expr.Literal.Kind.NULL) {
       return new Printed("NULL" + cast, Shape.CONSTANT);
@@ -78,7 +79,7 @@ final class Literals {
         };
     return stores
         ? new Printed(quoted(text) + cast, Shape.CONSTANT)
-        : labelled(text, plain.kind() == TypeKind.INTERVAL ? type.base() : plain, label);
+        : labelled(text, plain, label);
   }
 
   /// The user's object that a `regclass` or a `regtype` names.
