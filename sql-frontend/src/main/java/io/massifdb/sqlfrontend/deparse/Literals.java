@@ -54,7 +54,7 @@ final class Literals {
   Printed untyped(Expr.Literal literal, SqlType type, boolean label) {
     boolean known = ObjectTexts.hasName(type);
     // The fields of an interval belong to the constant, as in PostgreSQL.
-SqlType plain = type.kind() == TypeKind.INTERVAL ? type.base() : type.withoutModifiers();
+    SqlType plain = type.kind() == TypeKind.INTERVAL ? type.base() : type.withoutModifiers();
     String cast = known && label ? "::" + objects.of(plain) : "";
     if (literal.kind() == Expr.Literal.Kind.NULL) {
       return new Printed("NULL" + cast, Shape.CONSTANT);
@@ -77,9 +77,7 @@ SqlType plain = type.kind() == TypeKind.INTERVAL ? type.base() : type.withoutMod
               objects.extensions.searchObject(SearchObject.Kind.of(plain.kind()), literal.text());
           default -> spelling.of(literal.text(), type.base().asRead());
         };
-    return stores
-        ? new Printed(quoted(text) + cast, Shape.CONSTANT)
-        : labelled(text, plain, label);
+    return stores ? new Printed(quoted(text) + cast, Shape.CONSTANT) : labelled(text, plain, label);
   }
 
   /// The user's object that a `regclass` or a `regtype` names.

@@ -14,7 +14,7 @@ final class CrossAllowances {
       List.of(
           new Limit(
               "a deferrable arbiter before the first row",
-              ".* ON CONFLICT DO NOTHING.*",
+              ".* ON CONFLICT .*",
               "55000",
               "deferrable"),
           new Limit(

@@ -214,7 +214,12 @@ final class CrossRules {
   String grant(CrossTable table) {
     String relation =
         table.views.isEmpty() || choices.percent(60) ? table.name : choices.of(table.views);
-    String privilege = choices.any("SELECT", "INSERT", "UPDATE", "DELETE", "ALL");
+    // Only PostgreSQL fails the checks of a foreign key when an owner revokes its own right to
+    // read.
+    String privilege =
+        draft.has(Feature.FOREIGN_KEYS) && draft.tables.size() > 1 && relation.equals(table.name)
+            ? "INSERT"
+            : choices.any("SELECT", "INSERT", "UPDATE", "DELETE", "ALL");
     String role = draft.role();
     String revoke = "REVOKE " + privilege + " ON " + relation + " FROM " + role;
     return switch (choices.below(8)) {

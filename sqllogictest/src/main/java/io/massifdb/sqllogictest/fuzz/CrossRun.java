@@ -120,6 +120,7 @@ final class CrossRun {
 
   private boolean statements(String text) throws CrossDifference {
     hasSequences |= text.contains("CREATE SEQUENCE") || text.contains("AS IDENTITY");
+    boolean retypes = text.matches("(?s).* ALTER \\w+ TYPE .*");
     boolean changed = false;
     boolean failed = false;
     for (String sql : text.split(CrossDraft.NEXT, -1)) {
@@ -128,6 +129,11 @@ final class CrossRun {
       if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
         boolean succeeded = compare(failed && ends ? "ROLLBACK" : sql);
         changed |= succeeded && !sql.matches("SELECT .* FROM .*");
+        if (retypes && (succeeded || ends) && sql.matches("(ALTER|ROLLBACK|COMMIT).*")) {
+          // PostgreSQL's trigger functions fail on a plan for a column's former type.
+          print("DISCARD PLANS");
+          require(expected, "DISCARD PLANS");
+        }
         if (failed && succeeded && inTransaction) {
           alignSequences();
           failed = false;

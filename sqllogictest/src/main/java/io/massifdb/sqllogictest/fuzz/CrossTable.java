@@ -34,6 +34,7 @@ final class CrossTable {
 
   boolean uniqueCode;
   boolean identity;
+  boolean hasDefaultPartition;
   int lastId;
 
   CrossTable(String name, String owner) {

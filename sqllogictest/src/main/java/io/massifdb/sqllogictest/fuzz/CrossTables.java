@@ -196,6 +196,7 @@ final class CrossTables {
                   "FOR VALUES WITH (MODULUS 8, REMAINDER 3)",
                   "FOR VALUES WITH (MODULUS 8, REMAINDER 7)");
         });
+    table.hasDefaultPartition = table.freeBounds.contains("DEFAULT");
     return " PARTITION BY " + method + " (" + column + ")";
   }
 
@@ -206,7 +207,8 @@ final class CrossTables {
     table.partitions.add(new CrossTable.Partition(name, bound));
     List<String> statements = new ArrayList<>();
     String create = "CREATE TABLE " + name + " PARTITION OF " + table.name + " " + bound;
-    switch (choices.below(6)) {
+    // PostgreSQL keeps outdated bounds for the partitions of a default partition.
+    switch (choices.between(bound.equals("DEFAULT") ? 1 : 0, 5)) {
       case 0 -> {
         statements.add(create + " PARTITION BY RANGE (" + table.partitionKey.getFirst() + ")");
         statements.add("CREATE TABLE " + name + "_all PARTITION OF " + name + " DEFAULT");
@@ -215,10 +217,17 @@ final class CrossTables {
       }
       case 1, 2 -> {
         // The dropped column gives the others different numbers than they have in the parent.
+        // PostgreSQL leaves generated columns of such a partition NULL in transition tables,
+        // and may overlook its rows in a default partition.
+        boolean gap =
+            !table.hasDefaultPartition
+                && !(draft.has(Feature.GENERATED_COLUMNS) && draft.has(Feature.TRIGGERS));
         statements.add(
-            "CREATE TABLE %s (gap int, LIKE %s INCLUDING CONSTRAINTS INCLUDING GENERATED)"
-                .formatted(name, table.name));
-        statements.add("ALTER TABLE " + name + " DROP gap");
+            "CREATE TABLE %s (%sLIKE %s INCLUDING CONSTRAINTS INCLUDING GENERATED)"
+                .formatted(name, gap ? "gap int, " : "", table.name));
+        if (gap) {
+          statements.add("ALTER TABLE " + name + " DROP gap");
+        }
         statements.add("ALTER TABLE " + table.name + " ATTACH PARTITION " + name + " " + bound);
       }
       default -> statements.add(create);

@@ -112,6 +112,11 @@ public final class Fuzz implements Callable<Integer> {
   private final Map<String, Integer> different = new TreeMap<>();
   private int run;
 
+  /** picocli needs an instance to describe the options of a mixin. */
+  Fuzz() {
+    this(System.out);
+  }
+
   Fuzz(PrintStream out) {
     this.out = out;
   }
