@@ -62,6 +62,34 @@ class FinalizeTest {
   }
 
   @Test
+  void grantsThatVersion6CannotStoreWarnUntilItIsLeft(@TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      // The last release took these, so they must work without the fields of version 7.
+      statement.execute("CREATE TABLE notes (title text COLLATE \"C\")");
+      statement.execute("CREATE INDEX ON notes (lower(title), title COLLATE \"POSIX\")");
+      statement.execute("CREATE EXTENSION btree_gin");
+      statement.execute("CREATE DOMAIN counted AS int; CREATE DOMAIN few AS counted");
+      List<String> revocations =
+          List.of(
+              "REVOKE USAGE ON TYPE hours FROM PUBLIC",
+              "REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC");
+      for (String sql : revocations) {
+        statement.execute(sql);
+        assertThat((Object) statement.getWarnings()).as(sql).isNotNull();
+      }
+      assertThat(formats(directory)).containsExactly("6", "6", "6");
+      statement.execute("SET CLUSTER SETTING version = '7'");
+      for (String sql : revocations) {
+        statement.execute(sql);
+        assertThat((Object) statement.getWarnings()).as(sql).isNull();
+      }
+    }
+  }
+
+  @Test
   void nothingNewIsStoredBeforeAndAnOfflineNodeLearnsOfItAfterwards(@TempDir Path directory)
       throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-4.zip"), directory);

@@ -5,7 +5,6 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Mutation;
-// may
 import java.util.List;
 import java.util.function.LongFunction;
 
