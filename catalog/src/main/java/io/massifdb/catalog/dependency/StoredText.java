@@ -1,6 +1,9 @@
 package io.massifdb.catalog.dependency;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
@@ -170,6 +173,22 @@ public final class StoredText {
           return reference.equals(OWN_ROW)
               ? Quoting.identifier(table.name())
               : reference.substring(2);
+        });
+  }
+
+  /// For messages: columns, routines and types by their unqualified names.
+  public static String readable(String text, TableDescriptor table, CatalogSnapshot catalog) {
+    return replace(
+        text,
+        reference -> {
+          Relation named =
+              is(reference, RELATION) ? catalog.relation(objectId(reference)).orElse(null) : null;
+          if (named == null) {
+            return readable(reference, table);
+          }
+          return named instanceof RoutineDescriptor routine && routine.isOperator()
+              ? named.name()
+              : Quoting.identifier(named.name());
         });
   }
 

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param timing when its key is checked. The index of a deferrable key is not `unique`
 /// @param method null for an ordered index
 /// @param nullsNotDistinct UNIQUE NULLS NOT DISTINCT
+/// @param predicateChanged whether a routine behind the predicate has changed since the index was
+///   built, so that a row outside the predicate may have an entry
 public record IndexDescriptor(
     int id,
     long oid,
@@ -36,7 +38,8 @@ public record IndexDescriptor(
     boolean primaryKey,
     ForeignKey.Timing timing,
     boolean nullsNotDistinct,
-    @Nullable IndexMethod method) {
+    @Nullable IndexMethod method,
+    boolean predicateChanged) {
 
   /// What a view has in place of a primary index: no column.
   public static final IndexDescriptor NONE =
@@ -128,7 +131,8 @@ public record IndexDescriptor(
         primaryKey,
         timing,
         nullsNotDistinct,
-        null);
+        null,
+        false);
   }
 
   public IndexDescriptor {
@@ -198,6 +202,10 @@ public record IndexDescriptor(
     return timing.isDeferrable();
   }
 
+  public IndexDescriptor withPredicateChanged(boolean changed) {
+    return edit(copy -> copy.predicateChanged = changed);
+  }
+
   public IndexDescriptor withNullsNotDistinct(boolean notDistinct) {
     return edit(copy -> copy.nullsNotDistinct = notDistinct);
   }
@@ -246,6 +254,7 @@ public record IndexDescriptor(
     ForeignKey.Timing timing;
     boolean nullsNotDistinct;
     @Nullable IndexMethod method;
+    boolean predicateChanged;
 
     Builder(IndexDescriptor from) {
       id = from.id;
@@ -262,6 +271,7 @@ public record IndexDescriptor(
       timing = from.timing;
       nullsNotDistinct = from.nullsNotDistinct;
       method = from.method;
+      predicateChanged = from.predicateChanged;
     }
 
     IndexDescriptor build() {
@@ -279,7 +289,8 @@ public record IndexDescriptor(
           primaryKey,
           timing,
           nullsNotDistinct,
-          method);
+          method,
+          predicateChanged);
     }
   }
 }

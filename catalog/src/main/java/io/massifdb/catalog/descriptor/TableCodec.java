@@ -139,7 +139,8 @@ final class TableCodec {
             .setConditionColumnId(index.conditionColumnId())
             .setPrimaryKey(index.primaryKey())
             .setTiming(Reference.Timing.valueOf(index.timing().name()))
-            .setNullsNotDistinct(index.nullsNotDistinct());
+            .setNullsNotDistinct(index.nullsNotDistinct())
+            .setPredicateChanged(index.predicateChanged());
     for (IndexColumn key : index.columns()) {
       message
           .addColumnsBuilder()
@@ -183,7 +184,8 @@ final class TableCodec {
         index.getPrimaryKey(),
         ForeignKey.Timing.valueOf(index.getTiming().name()),
         index.getNullsNotDistinct(),
-        index.hasAccess() ? decodeMethod(index.getAccess()) : null);
+        index.hasAccess() ? decodeMethod(index.getAccess()) : null,
+        index.getPredicateChanged());
   }
 
   private static IndexMethod decodeMethod(IndexAccess access) {

@@ -12,5 +12,11 @@ import io.massifdb.expression.Expression;
 ///   predicate
 /// @param repeatable whether a row is sure to give the same value again. A routine, for one, can be
 ///   replaced
+/// @param changed whether it is a predicate whose routines have changed since an index was built
 public record IndexExpression(
-    int ordinal, Expression value, boolean inOldRows, boolean forAllRows, boolean repeatable) {}
+    int ordinal,
+    Expression value,
+    boolean inOldRows,
+    boolean forAllRows,
+    boolean repeatable,
+    boolean changed) {}

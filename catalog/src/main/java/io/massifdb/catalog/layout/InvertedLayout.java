@@ -1,5 +1,6 @@
 package io.massifdb.catalog.layout;
 
+import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -36,8 +37,14 @@ import org.jspecify.annotations.Nullable;
 /// @param prefix of all keys of the index
 /// @param rowPrefix of all keys of the table's primary index
 /// @param deferrable whether its constraint is checked after the statement or later
+/// @param selfContained whether its expressions name no object that a user can redefine
 public record InvertedLayout(
-    Key prefix, Key rowPrefix, boolean deferrable, IndexMethod method, List<Part> parts) {
+    Key prefix,
+    Key rowPrefix,
+    boolean deferrable,
+    IndexMethod method,
+    List<Part> parts,
+    boolean selfContained) {
   /// Longer terms are cut, which only makes more rows candidates.
   private static final int TERM_BYTES_MAX = 256;
 
@@ -72,7 +79,11 @@ public record InvertedLayout(
         new Key(KeyCodec.indexPrefix(table.id(), table.primary().id())),
         index.timing().isDeferrable(),
         method,
-        parts);
+        parts,
+        table.columns().stream()
+            .filter(it -> it.isExpression() && index.uses(it.id()))
+            .flatMap(it -> Definition.of(table, it.id()).references().stream())
+            .allMatch(it -> it.objectId() == table.id()));
   }
 
   /// The keys of a row's entries.
@@ -137,6 +148,11 @@ public record InvertedLayout(
             span.extended());
       }
     };
+  }
+
+  /// Whether a span of [#overKeys] is so short that its terms cannot have been cut.
+  public static boolean isUncut(TermQuery.Span span) {
+    return Math.max(span.first().length, span.last().length) < TERM_BYTES_MAX;
   }
 
   /// The keys of a span of [#overKeys].

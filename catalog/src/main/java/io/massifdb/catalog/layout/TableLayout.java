@@ -1,5 +1,6 @@
 package io.massifdb.catalog.layout;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -64,6 +65,24 @@ public record TableLayout(
   /// The same rows with some of the secondary indexes, and the expressions that those need.
   public TableLayout with(List<IndexLayout> indexes, List<IndexExpression> bound) {
     return new TableLayout(tableId, version, schemaName, name, columns, primary, indexes, bound);
+  }
+
+  /// With names instead of oids for the routines and types in index expressions, for messages.
+  public TableLayout withObjectNames(TableDescriptor table, CatalogSnapshot catalog) {
+    List<TableColumn> named = new ArrayList<>();
+    for (TableColumn it : columns) {
+      ColumnDescriptor column = table.column(it.id());
+      String text = column.defaultSql();
+      String shown =
+          column.isExpression() && text != null
+              ? StoredText.readable(text, table, catalog)
+              : it.name();
+      named.add(
+          new TableColumn(
+              it.id(), shown, it.type(), it.nullable(), it.hidden(), it.state(), it.virtual()));
+    }
+    return new TableLayout(
+        tableId, version, schemaName, name, named, primary, secondaries, expressions);
   }
 
   /// Whether a decoded row lacks values that its entries in the index depend on.

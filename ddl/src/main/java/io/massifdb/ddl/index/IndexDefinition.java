@@ -179,7 +179,8 @@ public final class IndexDefinition {
                 false,
                 exclusion == null ? ForeignKey.Timing.NOT_DEFERRABLE : exclusion.timing(),
                 statement.nullsNotDistinct(),
-                method));
+                method,
+                false));
     return change.then(created);
   }
 

@@ -154,7 +154,8 @@ public final class Reindexing {
       table =
           table
               .withoutIndex(index.id())
-              .withIndex(table.findIndex(index.id()).orElseThrow().withId(id));
+              .withIndex(
+                  table.findIndex(index.id()).orElseThrow().withId(id).withPredicateChanged(false));
       change =
           change
               .then(SchemaChange.of(change.catalog().with(table)))

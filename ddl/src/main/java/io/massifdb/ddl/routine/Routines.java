@@ -32,18 +32,20 @@ public final class Routines {
       GrantAuthority authority,
       BiFunction<String, List<String>, DefaultSetting> settings) {
     OptionChanges options = new OptionChanges(context.rights(), settings);
-    return switch (change) {
-      case RoutineChange.Create it -> RoutineDefinition.create(it, options, context);
-      case RoutineChange.CreateAggregate it -> AggregateDefinition.create(it, options, context);
-      case RoutineChange.CreateOperator it -> OperatorDefinition.create(it, context);
-      case RoutineChange.Alter it ->
-          SchemaChange.of(context.catalog().with(altered(it, options, context)));
-      case RoutineChange.Drop it -> drop(it, context);
-      case RoutineChange.Comment it ->
-          SchemaChange.of(
-              context.catalog().with(owned(it.routine(), context).withComment(it.text())));
-      case RoutineChange.Grant it -> grant(it, authority, context);
-    };
+    SchemaChange made =
+        switch (change) {
+          case RoutineChange.Create it -> RoutineDefinition.create(it, options, context);
+          case RoutineChange.CreateAggregate it -> AggregateDefinition.create(it, options, context);
+          case RoutineChange.CreateOperator it -> OperatorDefinition.create(it, context);
+          case RoutineChange.Alter it ->
+              SchemaChange.of(context.catalog().with(altered(it, options, context)));
+          case RoutineChange.Drop it -> drop(it, context);
+          case RoutineChange.Comment it ->
+              SchemaChange.of(
+                  context.catalog().with(owned(it.routine(), context).withComment(it.text())));
+          case RoutineChange.Grant it -> grant(it, authority, context);
+        };
+    return made.then(SchemaChange.of(ChangedPredicates.marked(context, made.catalog())));
   }
 
   private static RoutineDescriptor owned(RoutineChange.Name name, DdlContext context) {

@@ -9,6 +9,7 @@ import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
@@ -218,6 +219,12 @@ final class ConstraintChanges {
           index.constraint()
               ? "index \"" + index.name() + "\" is already associated with a constraint"
               : "\"" + index.name() + "\" is not a unique index");
+    }
+    if (index.columnIds().stream()
+        .skip(HashSharding.isSharded(table, index) ? 1 : 0)
+        .anyMatch(id -> table.column(id).isExpression())) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE, "index \"" + index.name() + "\" contains expressions");
     }
     SqlIdentifier given = using.name();
     IndexDescriptor changed =

@@ -14,7 +14,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
-import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.RowCheck;
@@ -72,9 +71,7 @@ final class ConflictResolver {
     this.stale = new StaleRows(plan.table(), context);
     this.references = references;
     this.changed = changed;
-    this.generated =
-        new GeneratedColumns(
-            Each.filter(plan.generated(), GeneratedValue::onUpdate), context.evaluation());
+    this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.table = plan.table();
     this.context = context;
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());

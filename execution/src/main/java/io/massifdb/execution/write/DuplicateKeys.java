@@ -30,7 +30,7 @@ public final class DuplicateKeys {
       TableLayout layout = TableLayout.of(table, schema);
       for (IndexLayout index : layout.indexes()) {
         if (index.span().contains(key)) {
-          return error(layout, index, key, context);
+          return error(layout.withObjectNames(table, catalog), index, key, context);
         }
       }
     }

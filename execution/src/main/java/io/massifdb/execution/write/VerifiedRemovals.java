@@ -32,6 +32,9 @@ final class VerifiedRemovals {
 
   private final boolean probesExcludedRows;
 
+  /// Whether a row outside the predicate may have an entry whose key cannot be computed.
+  private final boolean searchesExcludedRows;
+
   private final List<Expected> expected = new ArrayList<>();
 
   /// The primary keys of the rows whose entries were not where they were expected.
@@ -44,6 +47,8 @@ final class VerifiedRemovals {
     this.index = index;
     this.data = data;
     this.probesExcludedRows = probesExcludedRows(table, index);
+    this.searchesExcludedRows =
+        Each.any(table.expressions(), it -> it.changed() && it.ordinal() == index.condition());
   }
 
   /// Whether a row outside the predicate may once have been inside, and the key of its entry can be
@@ -64,6 +69,8 @@ final class VerifiedRemovals {
   void remove(@Nullable Object[] row) {
     if (index.includes(row) || probesExcludedRows) {
       expected.add(new Expected(index.key(row), table.primary().key(row), index.includes(row)));
+    } else if (searchesExcludedRows) {
+      lost.add(table.primary().key(row));
     }
     if (expected.size() >= EXPECTED_MAX) {
       removeExpected();

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /// lists the rows.
 ///
 /// The one rule: **when a condition is true of a value, the value's terms satisfy the condition's
-/// query.** The opposite need not hold, because every row that an index finds is tested again.
+/// query.** The opposite need not hold, because the rows that an index finds are tested again.
 ///
 /// Terms are stored, so those of a value must never change (docs/formats/rows.md).
 public interface TermScheme {
@@ -21,6 +21,11 @@ public interface TermScheme {
 
   /// The query for a supported operator whose other argument is not NULL.
   TermQuery query(Operator operator, Object operand, EvaluationContext context);
+
+  /// Whether the condition is also true of every value whose terms satisfy its query.
+  default boolean isExact(Operator operator, Object operand) {
+    return false;
+  }
 
   /// The scheme by which an exclusion constraint looks for conflicts. There each needless candidate
   /// can make a concurrent transaction fail, so it may spend more to have fewer. It has this

@@ -42,6 +42,23 @@ public final class LexemeTerms implements TermScheme {
   }
 
   @Override
+  public boolean isExact(Operator operator, Object operand) {
+    return isExact(TsQuery.of((byte[]) operand));
+  }
+
+  private static boolean isExact(TsQuery query) {
+    return switch (query) {
+      case TsQuery.Empty _ -> true;
+      case TsQuery.Term it -> it.weights() == 0;
+      case TsQuery.Operation it ->
+          switch (it.operator()) {
+            case NOT, PHRASE -> false;
+            case AND, OR -> isExact(it.left()) && isExact(it.right());
+          };
+    };
+  }
+
+  @Override
   public TermQuery query(Operator operator, Object operand, EvaluationContext context) {
     return query(TsQuery.of((byte[]) operand));
   }

@@ -11,6 +11,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.sqlfrontend.bind.Binder;
@@ -54,6 +55,21 @@ public final class IndexExpressions {
       expressions.put(layout.ordinal(column.id()), bare(value));
     }
     return expressions;
+  }
+
+  /// Whether a row is sure to give the same value again, provided that no routine was inlined. What
+  /// a range can compute depends on neither session nor catalog, except that the labels of an enum
+  /// can be renamed.
+  public static boolean isRepeatable(Expression value) {
+    return ExpressionTree.isPushable(value)
+        && !ExpressionTree.any(value, IndexExpressions::mayChange);
+  }
+
+  private static boolean mayChange(Expression node) {
+    return (node instanceof Expression.Call call
+            && (call.function().isStable() || call.function().isGatewayOnly()))
+        || (node.type().kind() != TypeKind.BOOLEAN
+            && Each.any(node.children(), it -> it.type().kind() == TypeKind.ENUM));
   }
 
   private static boolean uses(IndexDescriptor index, int columnId) {

@@ -8,6 +8,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.search.LexemeTerms;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.access.AccessPaths.Planned;
@@ -99,13 +100,61 @@ public final class InvertedPaths {
         Math.max(1, found.share() * estimator.spanRows(read.table().primary(), SpanTemplate.ALL));
     Expression shown = Objects.requireNonNull(ExpressionTree.and(used));
 
+    return new Planned(
+        scan(found.condition(), shown, rows), JoinCosts.REQUEST + rows * (1 + JoinCosts.SEEK));
+  }
+
+  private PhysicalPlan scan(TermCondition terms, Expression shown, double rows) {
+    List<TermCondition.Match> matches = new ArrayList<>();
+    List<Expression> skippable = new ArrayList<>();
+    List<Expression> others = new ArrayList<>();
+    for (Expression conjunct : read.conjuncts()) {
+      if (find(conjunct) instanceof Found(TermCondition.Match match, _) && maySkipRecheck(match)) {
+        matches.add(match);
+        skippable.add(conjunct);
+      } else {
+        others.add(conjunct);
+      }
+    }
+    Expression test = ExpressionTree.and(read.testedOn(read.table().primary(), skippable));
+    if (test == null) {
+      return TableReads.through(
+          read,
+          table ->
+              new PhysicalPlan.InvertedScan(table, terms, shown, names(read), rows, null, null));
+    }
+    Read wider =
+        new Read(read.table(), read.output(), others, read.locking(), read.generated())
+            .with(ExpressionTree.columns(test));
+    TermCondition.Recheck recheck =
+        new TermCondition.Recheck(
+            matches, ExpressionTree.mapColumns(test, wider.output()::indexOf));
     PhysicalPlan plan =
         TableReads.through(
-            read,
+            wider,
             table ->
                 new PhysicalPlan.InvertedScan(
-                    table, found.condition(), shown, names(read), rows, null));
-    return new Planned(plan, JoinCosts.REQUEST + rows * (1 + JoinCosts.SEEK));
+                    table, terms, shown, names(read), rows, null, recheck));
+    return wider.output().equals(read.output())
+        ? plan
+        : new PhysicalPlan.Compute(
+            TableReads.outputs(read.table(), read.output()),
+            plan,
+            null,
+            TableReads.columns(read.table(), read.output(), wider.output()));
+  }
+
+  /// Skipping pays where the test would compute an expression. It is safe only if the index can
+  /// hold no outdated entries, and no row can change while the statement waits for its lock.
+  private boolean maySkipRecheck(TermCondition.Match match) {
+    return !read.locking().locks()
+        && !match.anyElement()
+        && match.part().scheme() instanceof LexemeTerms
+        && read.table().columns().get(match.part().ordinal()).virtual()
+        && match.layout().selfContained()
+        && read.generated().entrySet().stream()
+            .filter(it -> match.index().dependsOn(it.getKey()))
+            .allMatch(it -> IndexExpressions.isRepeatable(it.getValue()));
   }
 
   private @Nullable Found find(Expression condition) {

@@ -61,7 +61,7 @@ final class NearestPaths {
         read,
         table ->
             new PhysicalPlan.InvertedScan(
-                table, match, key.value(), InvertedPaths.names(read), found, nearest));
+                table, match, key.value(), InvertedPaths.names(read), found, nearest, null));
   }
 
   private static TermCondition.@Nullable Match match(Read read, Expression distance) {

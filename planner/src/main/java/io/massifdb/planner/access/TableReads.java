@@ -213,8 +213,7 @@ public final class TableReads {
         Each.map(conjuncts, conjunct -> ExpressionTree.mapColumns(conjunct, order::indexOf)));
   }
 
-  private static List<Expression> columns(
-      TableLayout table, List<Integer> wanted, List<Integer> order) {
+  static List<Expression> columns(TableLayout table, List<Integer> wanted, List<Integer> order) {
     List<Expression> columns = new ArrayList<>();
     for (int ordinal : wanted) {
       columns.add(new Column(order.indexOf(ordinal), table.columns().get(ordinal).type()));

@@ -9,7 +9,6 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.access.TableReads;
 import io.massifdb.planner.plan.Conflict;
@@ -116,9 +115,7 @@ public final class DmlPlanner {
         IndexedLayouts.forUpdate(table, changed),
         row,
         checks(statement.table(), table, statement.newRow()),
-        Each.filter(
-            generated(statement.table(), table, statement.newRow(), changed),
-            GeneratedValue::onUpdate),
+        generated(statement.table(), table, statement.newRow(), changed),
         References.checks(statement.table(), table, queries, changed),
         References.referenced(statement.table(), table, queries.catalog(), changed),
         returning.expressions(),
@@ -303,8 +300,9 @@ public final class DmlPlanner {
           queries.translate(generated.value(), publicToLayout(descriptor, table, 0)).getFirst();
       Immutability.require(value, generated.column());
       int id = generated.column().id();
-      values.add(
-          new GeneratedValue(table.ordinal(id), value, changed == null || changed.contains(id)));
+      if (changed == null || changed.contains(id)) {
+        values.add(new GeneratedValue(table.ordinal(id), value));
+      }
     }
     return values;
   }

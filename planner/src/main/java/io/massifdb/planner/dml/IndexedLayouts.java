@@ -11,9 +11,9 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.EnumType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.sqlfrontend.bind.Binder;
@@ -52,16 +52,13 @@ public final class IndexedLayouts {
               value,
               stored,
               forAllRows,
-              isRepeatable(value) && !namesReplaceable(table, column, queries.catalog())));
+              IndexExpressions.isRepeatable(value)
+                  && !namesReplaceable(table, column, queries.catalog()),
+              Each.any(
+                  table.indexes(),
+                  it -> it.predicateChanged() && it.conditionColumnId() == column.id())));
     }
-    return layout.with(layout.secondaries(), expressions);
-  }
-
-  /// What a range can compute depends on neither session nor catalog, except that the labels of an
-  /// enum can be renamed.
-  private static boolean isRepeatable(Expression value) {
-    return ExpressionTree.isPushable(value)
-        && !ExpressionTree.any(value, IndexedLayouts::mayChange);
+    return layout.withObjectNames(table, queries.catalog()).with(layout.secondaries(), expressions);
   }
 
   /// The definition decides, because the planned expression no longer shows an inlined routine. The
@@ -75,13 +72,6 @@ public final class IndexedLayouts {
             it -> !(it instanceof TypeDescriptor type && type.type().user() instanceof EnumType));
   }
 
-  private static boolean mayChange(Expression node) {
-    return (node instanceof Expression.Call call
-            && (call.function().isStable() || call.function().isGatewayOnly()))
-        || (node.type().kind() != TypeKind.BOOLEAN
-            && Each.any(node.children(), it -> it.type().kind() == TypeKind.ENUM));
-  }
-
   /// For a partition whose rows are read through its parent, which shows no stored expression.
   static TableLayout ofLeaf(TableDescriptor leaf, QueryPlanner queries) {
     TableLayout layout = of(leaf, queries);
@@ -93,7 +83,12 @@ public final class IndexedLayouts {
                 layout.expressions(),
                 it ->
                     new IndexExpression(
-                        it.ordinal(), it.value(), false, it.forAllRows(), it.repeatable())));
+                        it.ordinal(),
+                        it.value(),
+                        false,
+                        it.forAllRows(),
+                        it.repeatable(),
+                        it.changed())));
   }
 
   /// Leaves out the indexes on virtual columns whose entries an update cannot change, so that their

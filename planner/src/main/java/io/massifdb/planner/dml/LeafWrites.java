@@ -17,7 +17,6 @@ import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.partition.PartitionKeys;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PartitionTarget;
@@ -103,7 +102,7 @@ final class LeafWrites {
             IndexedLayouts.forUpdate(layout, changed),
             shifted(fromParent, row.size()),
             checks(whole.checks()),
-            Each.filter(plans.generated(table, layout, newRow, changed), GeneratedValue::onUpdate),
+            plans.generated(table, layout, newRow, changed),
             References.checks(table, layout, queries, changed),
             References.referenced(table, layout, queries.catalog(), changed),
             concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),

@@ -72,13 +72,15 @@ public sealed interface PhysicalPlan {
   /// @param shown the conditions behind `terms`, over the columns that `names` lists
   /// @param rows how many the indexes are taken to find
   /// @param nearest null when all rows are wanted
+  /// @param recheck conditions that `table` does not test
   record InvertedScan(
       IndexScan table,
       TermCondition terms,
       Expression shown,
       List<String> names,
       double rows,
-      @Nullable Nearest nearest)
+      @Nullable Nearest nearest,
+      TermCondition.@Nullable Recheck recheck)
       implements Leaf {
     @Override
     public List<OutputColumn> columns() {

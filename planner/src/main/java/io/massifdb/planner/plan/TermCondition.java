@@ -34,6 +34,11 @@ public sealed interface TermCondition {
 
   record Or(List<TermCondition> operands) implements TermCondition {}
 
+  /// A test of the rows found, which a scan skips when the index answers the matches exactly.
+  ///
+  /// @param condition over the columns that the scan delivers
+  record Recheck(List<Match> matches, Expression condition) {}
+
   default Stream<Match> matches() {
     return switch (this) {
       case Match match -> Stream.of(match);

@@ -81,6 +81,50 @@ class InvertedIndexTest {
   }
 
   @Test
+  void aSearchOverAnExpressionFindsWhatAScanFinds() throws SQLException {
+    run(
+        one,
+        "CREATE TABLE t (id int PRIMARY KEY, body text)",
+        "CREATE INDEX t_words ON t USING gin (to_tsvector('simple', body))",
+        "INSERT INTO t VALUES (1, 'red fox'), (2, 'fox red'), (3, 'redder'), (4, NULL), (5, ''),"
+            + " (6, repeat('x', 300)), (7, 'a b c d e f g h i j k l'), (8, 'red')",
+        "UPDATE t SET body = 'fox' WHERE id = 8",
+        "SET enable_seqscan = off");
+    String search = "FROM t WHERE to_tsvector('simple', %s) @@ to_tsquery('simple', '%s')";
+    assertThat(plan(search.formatted("body", "red"))).doesNotContain("Filter");
+    for (String query :
+        List.of(
+            "red",
+            "red & fox",
+            "red | fox",
+            "red:*",
+            "red:A",
+            "red <-> fox",
+            "fox & !red",
+            "!red",
+            "x".repeat(299),
+            "x".repeat(301) + ":*",
+            "a&b&c&d&e&f&g&h&i&j&k&l&m")) {
+      for (String more : List.of("", " AND id % 2 = 0")) {
+        String scanned = "SELECT count(*) " + search.formatted("body || ' '", query) + more;
+        finds(rows(one, scanned).getFirst(), "t_words", search.formatted("body", query) + more);
+      }
+    }
+  }
+
+  @Test
+  void errorsNameAnIndexedRoutine() throws SQLException {
+    run(
+        one,
+        "BEGIN",
+        "CREATE FUNCTION half(int) RETURNS int IMMUTABLE RETURN $1 / 2",
+        "CREATE TABLE t (id int)",
+        "CREATE UNIQUE INDEX ON t (half(id))");
+    assertThatThrownBy(() -> run(one, "INSERT INTO t VALUES (2), (3)"))
+        .hasMessageContaining("Key (half(id))=(1)");
+  }
+
+  @Test
   void trigramsOfCitextServeTheOperatorsOfText() throws SQLException {
     run(
         one,

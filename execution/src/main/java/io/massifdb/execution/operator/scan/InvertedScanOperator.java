@@ -7,6 +7,7 @@ import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.inverted.TermQuery;
@@ -36,12 +37,14 @@ public final class InvertedScanOperator implements Operator {
   private final EvaluationContext scope;
   private final InvertedLayout layout;
   private final EntryProgram program;
+  private final @Nullable CompiledExpression recheck;
   private @Nullable ScanOperator wholeTable;
   private @Nullable TermSearch search;
   private Postings candidates = _ -> null;
   private @Nullable Key rest;
   private int fetchSize;
   private long fetched;
+  private boolean exact;
 
   /// @param scope knows the correlations
   public InvertedScanOperator(
@@ -53,6 +56,8 @@ public final class InvertedScanOperator implements Operator {
     PhysicalPlan.IndexScan table = plan.table();
     this.program =
         new EntryProgram(table.index(), table.sources(), table.filter(), table.projections());
+    TermCondition.Recheck test = plan.recheck();
+    this.recheck = test == null ? null : Evaluator.compile(test.condition());
   }
 
   @Override
@@ -101,6 +106,9 @@ public final class InvertedScanOperator implements Operator {
   }
 
   private void open(TermQuery query) {
+    TermCondition.Recheck test = plan.recheck();
+    exact =
+        test != null && TermSearch.answersExactly(query) && Each.all(test.matches(), this::isExact);
     if (query.equals(TermQuery.ALL)) {
       wholeTable = new ScanOperator(plan.table(), context.data(), scope);
       wholeTable.open();
@@ -111,6 +119,11 @@ public final class InvertedScanOperator implements Operator {
     rest = layout.rowPrefix();
     fetchSize = FETCH_MIN;
     fetched = 0;
+  }
+
+  private boolean isExact(TermCondition.Match match) {
+    Object operand = Evaluator.evaluateConstant(match.operand(), scope);
+    return operand != null && match.part().scheme().isExact(match.operator(), operand);
   }
 
   private TermQuery query(TermCondition condition) {
@@ -167,6 +180,24 @@ public final class InvertedScanOperator implements Operator {
 
   @Override
   public @Nullable Batch next(int wanted) {
+    if (recheck == null || exact) {
+      return nextFound(wanted);
+    }
+    // The batches grow, so that a small LIMIT does not read a large table row by row.
+    for (int size = wanted; ; size = Math.clamp(2L * size, 1, Batch.CAPACITY)) {
+      Batch rows = nextFound(size);
+      if (rows == null) {
+        return null;
+      }
+      int[] selection = new int[rows.size()];
+      int passed = recheck.filter(rows, selection, scope);
+      if (passed > 0) {
+        return rows.select(selection, passed);
+      }
+    }
+  }
+
+  private @Nullable Batch nextFound(int wanted) {
     if (wholeTable != null) {
       return wholeTable.next(wanted);
     }

@@ -79,6 +79,17 @@ final class TermSearch {
     };
   }
 
+  /// Whether [#postings] gives only rows that satisfy the query.
+  static boolean answersExactly(TermQuery query) {
+    return switch (query) {
+      case TermQuery.Constant _ -> query.equals(TermQuery.NONE);
+      case TermQuery.Span span -> InvertedLayout.isUncut(span);
+      case TermQuery.AtLeast(int count, List<TermQuery> queries) ->
+          (count == 1 || (count == queries.size() && count <= INTERSECTED_MAX))
+              && Each.all(queries, TermSearch::answersExactly);
+    };
+  }
+
   private static boolean isOneTerm(TermQuery query) {
     return query instanceof TermQuery.Span span && span.isOneTerm();
   }
