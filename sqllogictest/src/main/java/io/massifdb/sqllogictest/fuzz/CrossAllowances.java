@@ -18,7 +18,12 @@ final class CrossAllowances {
               "55000",
               "deferrable"),
           new Limit(
-              "an upsert of a row that a barrier view hides", ".* DO UPDATE .*", "55000", "hides"));
+              "an upsert of a row that a barrier view hides", ".* DO UPDATE .*", "55000", "hides"),
+          new Limit(
+              "to rename a column or drop a part of a table while triggers are pending",
+              "DO .* RENAME u .*|DROP (INDEX|FUNCTION) .*",
+              "55006",
+              "pending trigger events"));
 
   private CrossAllowances() {}
 
