@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.ThreadMXBean;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -23,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /**
  * What statements cost that does not depend on the machine's speed: bytes allocated and threads put
  * to sleep, in all of three nodes and the client, which is part of both. Each test also runs the
- * longer path that its bound on bytes guards against, and fails if the bound would admit that path.
+ * longer path that it guards against, and fails if its bounds would admit that path.
  */
 class StatementEffortTest {
   private static final int READS = 4_000;
@@ -32,7 +35,7 @@ class StatementEffortTest {
   /** Most short windows miss the background work, which allocates too, so their median counts. */
   private static final int WINDOWS = 100;
 
-  private record Effort(long allocatedBytes, double sleeps) {}
+  private record Effort(long allocatedBytes, double sleeps, double requests) {}
 
   private static EmbeddedCluster cluster;
 
@@ -71,7 +74,9 @@ class StatementEffortTest {
     Effort effort = effort("UPDATE effort SET v = v + 1 WHERE id = ?", WRITES);
     // Only the gateway computes generated columns, so it locks and reads the row first.
     Effort lockedRead = effort("UPDATE derived SET v = v + 1 WHERE id = ?", WRITES);
-    assertThat(100_000L).isStrictlyBetween(effort.allocatedBytes, lockedRead.allocatedBytes);
+    // The bytes of the two paths lie too close together to tell them apart under every JIT.
+    assertThat(1.7).isStrictlyBetween(effort.requests, lockedRead.requests);
+    assertThat(effort.allocatedBytes).isLessThan(100_000);
     assertThat(effort.sleeps).isLessThan(80);
   }
 
@@ -79,10 +84,12 @@ class StatementEffortTest {
   private static Effort effort(String sql, int count) throws SQLException, IOException {
     long allocated = 0;
     long sleeps = 0;
+    double requests = 0;
     for (int node = 0; node < 3; node++) {
       try (Connection connection = connect(cluster, node)) {
         run(connection, sql, count);
         long[] bytes = new long[WINDOWS];
+        double requestsBefore = requests(node);
         long sleepsBefore = sleeps();
         for (int window = 0; window < WINDOWS; window++) {
           long bytesBefore = allocatedBytes();
@@ -92,10 +99,12 @@ class StatementEffortTest {
         Arrays.sort(bytes);
         allocated += bytes[WINDOWS / 2] * WINDOWS;
         sleeps += sleeps() - sleepsBefore;
+        requests += requests(node) - requestsBefore;
       }
     }
-    Effort effort = new Effort(allocated / (3L * count), sleeps / (3.0 * count));
-    System.out.printf("%s: %d bytes, %.1f sleeps%n", sql, effort.allocatedBytes, effort.sleeps);
+    Effort effort =
+        new Effort(allocated / (3L * count), sleeps / (3.0 * count), requests / (3 * count));
+    System.out.println(sql + ": " + effort);
     return effort;
   }
 
@@ -114,6 +123,18 @@ class StatementEffortTest {
           throw new AssertionError("the row is not there");
         }
       }
+    }
+  }
+
+  /** The batches that a node has sent to ranges. */
+  private static double requests(int node) throws IOException {
+    URI metrics = URI.create("http://" + cluster.nodes().get(node).httpAddress() + "/metrics");
+    try (InputStream page = metrics.toURL().openStream()) {
+      return new String(page.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> line.startsWith("massif_range_requests_total"))
+          .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+          .sum();
     }
   }
 
