@@ -103,7 +103,7 @@ final class Assignments {
       }
       RexNode converted =
           value == null
-              ? target.defaultOf(column)
+              ? target.defaultInUpdate(target.column(names.get(i)), column)
               : TableExpressions.assigned(value, column, binding);
       if (values.put(column.id(), converted) != null) {
         throw repeated(column, Errors.position(names.get(i)));

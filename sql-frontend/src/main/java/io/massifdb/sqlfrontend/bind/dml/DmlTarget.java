@@ -327,6 +327,15 @@ final class DmlTarget {
     return present;
   }
 
+  /// What `SET c = DEFAULT` writes. Unlike INSERT, it does not look below the view that it names.
+  ///
+  /// @param shown the column of the named relation
+  /// @param column the table's column behind it
+  RexNode defaultInUpdate(ColumnDescriptor shown, ColumnDescriptor column) {
+    boolean computed = column.isGenerated() || column.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS;
+    return TableExpressions.defaultOf(computed ? column : shown, binding);
+  }
+
   /// The default of a column of the table: that of the outermost view that gives it one.
   RexNode defaultOf(ColumnDescriptor column) {
     for (int i = views.size() - 1; i >= 0; i--) {
