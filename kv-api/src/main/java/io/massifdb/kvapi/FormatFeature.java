@@ -48,6 +48,8 @@ public enum FormatFeature {
   SCHEDULES_FOLLOW_PARTITIONS(7),
   /// Privileges on types and languages, and those that owners have revoked from themselves.
   REVOCABLE_DEFAULTS(7),
+  /// A domain over a domain names its base.
+  BASE_DOMAINS(7),
 
   /// Any field of a descriptor with a number from 1000 on.
   DESCRIPTOR_FIELDS_FROM_1000(7);

@@ -32,6 +32,7 @@ final class TypeCodec {
         .setDatabaseId(type.databaseId())
         .setSchemaId(type.schemaId())
         .setOwner(type.owner())
+        .setBaseDomainId(type.baseDomainId())
         .setType(encodeType(type.type()))
         .build();
   }
@@ -48,7 +49,8 @@ final class TypeCodec {
         type.getOwner(),
         type.hasUsage()
             ? AccessCodec.decodeGrants(type.getUsage().getPrivilegesList())
-            : Privilege.USAGE_FOR_ALL);
+            : Privilege.USAGE_FOR_ALL,
+        type.getBaseDomainId());
   }
 
   static Type encodeType(SqlType type) {

@@ -16,6 +16,8 @@ import java.util.List;
 ///
 /// @param id the `pg_type` oid
 /// @param type of the type itself
+/// @param baseDomainId the domain over which this domain was declared, or 0. The type holds copies
+///   of that domain's constraints
 public record TypeDescriptor(
     long id,
     long databaseId,
@@ -24,7 +26,8 @@ public record TypeDescriptor(
     SqlType type,
     long version,
     String owner,
-    List<Privilege> privileges)
+    List<Privilege> privileges,
+    long baseDomainId)
     implements Relation {
 
   public TypeDescriptor {
@@ -45,11 +48,17 @@ public record TypeDescriptor(
       SqlType type,
       long version,
       String owner) {
-    this(id, databaseId, schemaId, name, type, version, owner, Privilege.USAGE_FOR_ALL);
+    this(id, databaseId, schemaId, name, type, version, owner, Privilege.USAGE_FOR_ALL, 0);
   }
 
   public TypeDescriptor withPrivileges(List<Privilege> changed) {
-    return new TypeDescriptor(id, databaseId, schemaId, name, type, version + 1, owner, changed);
+    return new TypeDescriptor(
+        id, databaseId, schemaId, name, type, version + 1, owner, changed, baseDomainId);
+  }
+
+  public TypeDescriptor withBaseDomain(long baseId) {
+    return new TypeDescriptor(
+        id, databaseId, schemaId, name, type, version, owner, privileges, baseId);
   }
 
   public boolean isDomain() {
@@ -64,12 +73,21 @@ public record TypeDescriptor(
 
   public TypeDescriptor with(String newName, long newSchemaId, SqlType newType, String newOwner) {
     return new TypeDescriptor(
-        id, databaseId, newSchemaId, newName, newType, version + 1, newOwner, privileges);
+        id,
+        databaseId,
+        newSchemaId,
+        newName,
+        newType,
+        version + 1,
+        newOwner,
+        privileges,
+        baseDomainId);
   }
 
   @Override
   public TypeDescriptor withVersion(long newVersion) {
-    return new TypeDescriptor(id, databaseId, schemaId, name, type, newVersion, owner, privileges);
+    return new TypeDescriptor(
+        id, databaseId, schemaId, name, type, newVersion, owner, privileges, baseDomainId);
   }
 
   public TypeDescriptor withType(SqlType newType) {

@@ -50,7 +50,8 @@ final class Renumbering {
           definition(type.type()),
           type.version(),
           type.owner(),
-          Each.map(type.privileges(), it -> it.renumbered(ids)));
+          Each.map(type.privileges(), it -> it.renumbered(ids)),
+          oid(Math.toIntExact(type.baseDomainId())));
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
     if (renumbered instanceof RoutineDescriptor routine) {

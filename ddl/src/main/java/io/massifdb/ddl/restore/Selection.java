@@ -130,6 +130,7 @@ public record Selection(
       }
     } else if (user instanceof TypeDescriptor type) {
       addOids(type.type(), used);
+      used.add(type.baseDomainId());
     }
     for (Definition definition : Definition.of(user)) {
       definition.references().forEach(it -> used.add(it.objectId()));

@@ -17,12 +17,14 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +70,62 @@ public final class Domains {
     for (TableConstraint.Check check : create.checks()) {
       domain = with(domain, name, check, context);
     }
-    return TypeDefinitions.added(schema, name, SqlType.domain(domain), context);
+    SchemaChange added = TypeDefinitions.added(schema, name, SqlType.domain(domain), context);
+    if (below == null || !context.values().isActive(FormatFeature.BASE_DOMAINS)) {
+      return added;
+    }
+    TypeDescriptor type = (TypeDescriptor) added.catalog().relation(domain.oid()).orElseThrow();
+    return SchemaChange.of(added.catalog().with(type.withBaseDomain(below.oid())));
+  }
+
+  /**
+   * Applies a step to a domain and to all domains over it, which hold copies of its constraints.
+   */
+  private static SchemaChange withDerived(
+      TypeDescriptor type,
+      DdlContext context,
+      BiFunction<TypeDescriptor, DdlContext, SchemaChange> step) {
+    SchemaChange change = step.apply(type, context);
+    for (TypeDescriptor other : context.catalog().types(type.databaseId())) {
+      if (other.baseDomainId() == type.id()) {
+        change = change.then(withDerived(other, context.with(change.catalog()), step));
+      }
+    }
+    return change;
+  }
+
+  private static DomainType definition(TypeDescriptor type) {
+    return Objects.requireNonNull(type.type().domain());
+  }
+
+  private static @Nullable DomainType baseDomain(TypeDescriptor type, DdlContext context) {
+    return context.catalog().relation(type.baseDomainId()).orElse(null)
+            instanceof TypeDescriptor base
+        ? base.type().domain()
+        : null;
+  }
+
+  /** The checks with the same condition. A copy has another name if its own was taken. */
+  private static List<DomainType.Check> copies(DomainType domain, DomainType.Check check) {
+    return domain.checks().stream().filter(it -> it.sql().equals(check.sql())).toList();
+  }
+
+  private static DomainType withCopy(DomainType domain, DomainType.Check check) {
+    String name = find(domain, check.name()) == null ? check.name() : free(domain, check.name());
+    List<DomainType.Check> checks = new ArrayList<>(domain.checks());
+    checks.add(new DomainType.Check(name, check.sql(), check.condition()));
+    return changed(domain, domain.notNull(), domain.defaultSql(), checks);
+  }
+
+  private static DomainType withoutCopy(DomainType domain, DomainType.Check check) {
+    List<DomainType.Check> checks = new ArrayList<>(domain.checks());
+    List<DomainType.Check> copies = copies(domain, check);
+    copies.stream()
+        .filter(it -> it.name().equals(check.name()))
+        .findFirst()
+        .or(() -> copies.stream().findFirst())
+        .ifPresent(checks::remove);
+    return changed(domain, domain.notNull(), domain.defaultSql(), checks);
   }
 
   private static DomainType with(
@@ -153,34 +210,49 @@ public final class Domains {
 
   static SchemaChange setNotNull(TypeChange.SetDomainNotNull set, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(set.name(), true, context);
-    SchemaChange change =
-        change(
-            type,
-            domain -> changed(domain, set.notNull(), domain.defaultSql(), domain.checks()),
-            context);
-    return set.notNull()
-        ? verified(
-            change,
-            type,
-            "value IS NOT DISTINCT FROM NULL",
-            SqlState.NOT_NULL_VIOLATION,
-            "contains null values")
-        : change;
+    DomainType base = baseDomain(type, context);
+    boolean notNull = set.notNull() || (base != null && base.notNull());
+    UnaryOperator<DomainType> edit = it -> changed(it, notNull, it.defaultSql(), it.checks());
+    if (!set.notNull()) {
+      // The domains over this one keep NOT NULL, because they may have declared it themselves.
+      return change(type, edit, context);
+    }
+    return withDerived(
+        type,
+        context,
+        (each, current) ->
+            verified(
+                change(each, edit, current),
+                each,
+                type,
+                "value IS NOT DISTINCT FROM NULL",
+                SqlState.NOT_NULL_VIOLATION,
+                "contains null values"));
   }
 
   static SchemaChange addCheck(TypeChange.AddDomainCheck add, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
-    SchemaChange change =
-        change(type, domain -> with(domain, type.name(), add.check(), context), context);
-    return add.notValid() ? change : verified(change, type, add.check().condition().sql());
+    DomainType.Check check =
+        with(definition(type), type.name(), add.check(), context).checks().getLast();
+    return withDerived(
+        type,
+        context,
+        (each, current) -> {
+          SchemaChange change = change(each, domain -> withCopy(domain, check), current);
+          return add.notValid()
+              ? change
+              : verified(change, each, type, add.check().condition().sql());
+        });
   }
 
   static SchemaChange validateCheck(TypeChange.ValidateDomainCheck validate, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(validate.name(), true, context);
-    return verified(
-        change(type, UnaryOperator.identity(), context),
+    String condition = existing(type, validate.constraint()).sql();
+    return withDerived(
         type,
-        existing(type, validate.constraint()).sql());
+        context,
+        (each, current) ->
+            verified(change(each, UnaryOperator.identity(), current), each, type, condition));
   }
 
   static SchemaChange renameCheck(TypeChange.RenameDomainCheck rename, DdlContext context) {
@@ -218,10 +290,12 @@ public final class Domains {
     }
   }
 
-  private static SchemaChange verified(SchemaChange change, TypeDescriptor type, String condition) {
+  private static SchemaChange verified(
+      SchemaChange change, TypeDescriptor type, TypeDescriptor declaring, String condition) {
     return verified(
         change,
         type,
+        declaring,
         "NOT (" + condition + ")",
         SqlState.CHECK_VIOLATION,
         "contains values that violate the new constraint");
@@ -229,7 +303,12 @@ public final class Domains {
 
   /** With a look at the rows that are there; VALUE in the condition becomes the column. */
   private static SchemaChange verified(
-      SchemaChange change, TypeDescriptor type, String violated, SqlState state, String what) {
+      SchemaChange change,
+      TypeDescriptor type,
+      TypeDescriptor declaring,
+      String violated,
+      SqlState state,
+      String what) {
     SchemaChange result = change;
     for (TableDescriptor table : TypeUses.tables(type, change.catalog())) {
       if (table.kind() != TableDescriptor.Kind.TABLE) {
@@ -246,7 +325,8 @@ public final class Domains {
                   "column \"%s\" of table \"%s\" %s".formatted(column.name(), table.name(), what));
 
           result =
-              result.with(new SchemaChange.NewCheck(table.id(), condition, error, null, type.id()));
+              result.with(
+                  new SchemaChange.NewCheck(table.id(), condition, error, null, declaring.id()));
         } else if (TypeUses.uses(column.type(), type.type())) {
           throw TypeUses.inUse(type, table, column);
         }
@@ -262,9 +342,17 @@ public final class Domains {
       return SchemaChange.nothing(
           context.catalog(), "00000", missing(type, drop.constraint()) + ", skipping");
     }
-    List<DomainType.Check> checks = new ArrayList<>(domain.checks());
-    checks.remove(existing(type, drop.constraint()));
-    return change(type, it -> changed(it, it.notNull(), it.defaultSql(), checks), context);
+    DomainType.Check check = existing(type, drop.constraint());
+    DomainType base = baseDomain(type, context);
+    if (base != null && copies(domain, check).size() <= copies(base, check).size()) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          missing(type, drop.constraint()),
+          "The constraint belongs to the base domain " + base.name() + ".",
+          null);
+    }
+    return withDerived(
+        type, context, (each, current) -> change(each, it -> withoutCopy(it, check), current));
   }
 
   /** Without the check at this place. */

@@ -32,7 +32,7 @@ public final class TypeDrops {
 
   static SchemaChange drop(TypeChange.Drop drop, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
-    for (SqlIdentifier name : drop.names()) {
+    for (SqlIdentifier name : derivedFirst(drop.names(), context)) {
       change = change.then(drop(drop, name, context.with(change.catalog())));
     }
     Set<Long> asked =
@@ -42,6 +42,26 @@ public final class TypeDrops {
             .collect(toSet());
     requireNoLostFields(change.catalog(), asked, context);
     return drop.cascade() ? Cascades.told(change, asked, context) : change;
+  }
+
+  /** Moves each domain before its bases, so that one statement may name them in any order. */
+  private static List<SqlIdentifier> derivedFirst(List<SqlIdentifier> names, DdlContext context) {
+    List<SqlIdentifier> ordered = new ArrayList<>();
+    List<Long> ids = new ArrayList<>();
+    for (SqlIdentifier name : names) {
+      Optional<TypeDescriptor> type = context.findType(name);
+      int place = ordered.size();
+      long baseId = type.map(TypeDescriptor::baseDomainId).orElse(0L);
+      while (context.catalog().relation(baseId).orElse(null) instanceof TypeDescriptor base) {
+        if (ids.contains(baseId)) {
+          place = Math.min(place, ids.indexOf(baseId));
+        }
+        baseId = base.baseDomainId();
+      }
+      ordered.add(place, name);
+      ids.add(place, type.map(TypeDescriptor::id).orElse(0L));
+    }
+    return ordered;
   }
 
   /**
@@ -116,7 +136,9 @@ public final class TypeDrops {
     List<TableDescriptor> tables = TypeUses.tables(type, context.catalog());
     List<TypeDescriptor> domains =
         context.catalog().types(type.databaseId()).stream()
-            .filter(other -> other.id() != type.id() && TypeUses.uses(other.type(), type.type()))
+            .filter(other ->
+                other.baseDomainId() == type.id()
+                    || (other.id() != type.id() && TypeUses.uses(other.type(), type.type())))
             .toList();
     boolean hasCasts = !CastDefinitions.of(type, context.catalog()).isEmpty();
     String object = "type " + type.name();

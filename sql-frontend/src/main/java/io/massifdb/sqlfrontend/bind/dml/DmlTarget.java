@@ -332,7 +332,8 @@ final class DmlTarget {
   /// @param shown the column of the named relation
   /// @param column the table's column behind it
   RexNode defaultInUpdate(ColumnDescriptor shown, ColumnDescriptor column) {
-    boolean computed = column.isGenerated() || column.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS;
+    boolean computed =
+        column.isGenerated() || column.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS;
     return TableExpressions.defaultOf(computed ? column : shown, binding);
   }
 
