@@ -20,6 +20,11 @@ final class CrossAllowances {
           new Limit(
               "an upsert of a row that a barrier view hides", ".* DO UPDATE .*", "55000", "hides"),
           new Limit(
+              "an upsert of a row that a policy hides, whatever its WHERE says",
+              ".* DO UPDATE .* WHERE .*",
+              "42501",
+              "(USING expression)"),
+          new Limit(
               "to rename a column or drop a part of a table while triggers are pending",
               "DO .* RENAME u .*|DROP (INDEX|FUNCTION) .*",
               "55006",
