@@ -71,6 +71,9 @@ final class Literals {
     if (stores && plain.kind() == TypeKind.REGCLASS) {
       objects.requireRelation(literal.text());
     }
+    if (plain.kind().isRegistered() && !literal.stored()) {
+      objects.requireUsage(literal.text());
+    }
     String text =
         switch (plain.kind()) {
           case REGCONFIG, REGDICTIONARY ->

@@ -61,6 +61,22 @@ final class ObjectTexts {
     }
   }
 
+  /// The same check for a constant that is stored as a name, or as a signature.
+  void requireUsage(String constant) {
+    Rights author = context.author();
+    if (!stores || author == null) {
+      return;
+    }
+    List<String> name;
+    try {
+      name = Quoting.parseIdentifier(constant.split("\\(", 2)[0]);
+    } catch (SqlException _) {
+      // An oid, an operator or a type of several words names no schema.
+      return;
+    }
+    context.order().requireUsage(name, author);
+  }
+
   /// @throws SqlException unless a `regclass` that is no user's relation is an oid, a system table
   ///   or an index
   void requireRelation(String text) {

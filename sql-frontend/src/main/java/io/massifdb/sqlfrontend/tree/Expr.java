@@ -9,7 +9,12 @@ import org.jspecify.annotations.Nullable;
 /// An expression as it was written.
 public sealed interface Expr extends Node {
   /// @param text of a number with its sign; of a string without quotes; `true` or `false`
-  record Literal(Literal.Kind kind, String text, int position) implements Expr {
+  /// @param stored whether it is a string of a stored definition
+  record Literal(Literal.Kind kind, String text, int position, boolean stored) implements Expr {
+    public Literal(Literal.Kind kind, String text, int position) {
+      this(kind, text, position, false);
+    }
+
     /// A number is an INTEGER if it has neither point nor exponent.
     public enum Kind {
       NULL,

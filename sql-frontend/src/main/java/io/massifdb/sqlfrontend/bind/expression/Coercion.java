@@ -168,6 +168,9 @@ public final class Coercion {
       RelDataType type = binding.types().type(to.withoutModifiers(), true);
       return binding.rex().makeDynamicParam(type, parameter.getIndex());
     }
+    if (StoredNames.isQualified(value, to) && !binding.resolutions().areKept()) {
+      return StoredNames.oids(value, to, binding);
+    }
     List<Value> fields = value.fields();
     RowType row = to.row();
     if (fields == null

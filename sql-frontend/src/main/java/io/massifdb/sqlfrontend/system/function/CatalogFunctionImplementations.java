@@ -77,6 +77,11 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   @Override
+  public @Nullable Long lookUpStored(TypeKind kind, String name) {
+    return new RegisteredNames(database, _ -> {}).lookUp(kind, name);
+  }
+
+  @Override
   public @Nullable Configuration searchConfiguration(long oid) {
     return ExtensionCatalog.names(database).installations().find(oid)
             instanceof DefinedConfiguration it

@@ -6,6 +6,7 @@ import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -28,6 +29,7 @@ import io.massifdb.sqlfrontend.system.routine.RoutineTexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,8 +43,14 @@ final class RegisteredNames {
 
   private final DatabaseView database;
   private final ObjectDefinitions definitions;
+  private final Consumer<SchemaDescriptor> usageCheck;
 
   RegisteredNames(DatabaseView database) {
+    this(database, schema -> database.order().requireUsage(schema, database.context().rights()));
+  }
+
+  RegisteredNames(DatabaseView database, Consumer<SchemaDescriptor> usageCheck) {
+    this.usageCheck = usageCheck;
     this.database = database;
     this.definitions = new ObjectDefinitions(database);
   }
@@ -122,7 +130,7 @@ final class RegisteredNames {
     database
         .order()
         .qualifier(name)
-        .ifPresent(schema -> database.order().requireUsage(schema, database.context().rights()));
+        .ifPresent(usageCheck);
     return name;
   }
 
@@ -159,7 +167,7 @@ final class RegisteredNames {
   private @Nullable SqlType userType(String name) {
     try {
       return CatalogTypes.resolve(
-          SqlType.named(parts(name)), database.order(), database.context().rights());
+          SqlType.named(parts(name)), database.order(), usageCheck);
     } catch (SqlException e) {
       if (e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
         throw e;
