@@ -272,7 +272,8 @@ public class QueryParser extends MassifGrammar {
       return new Expr.Cast(Expr.Literal.string(text, position), SqlType.of(TypeKind.BIT), position);
     }
     if (token.kind == SCONST) {
-      Expr string = new Expr.Literal(Expr.Literal.Kind.STRING, text, position, ((SqlToken) token).stored);
+      Expr string =
+          new Expr.Literal(Expr.Literal.Kind.STRING, text, position, ((SqlToken) token).stored);
       boolean national = Character.toLowerCase(token.image.charAt(0)) == 'n';
       return national ? new Expr.Cast(string, SqlType.CHAR, position) : string;
     }

@@ -16,7 +16,8 @@ public interface CatalogFunctionPort {
   /// @return null when there is no such object
   @Nullable Long lookUp(TypeKind kind, String name);
 
-  /// As [#lookUp], for a constant of a stored definition, whose reader needs no USAGE on the schema.
+  /// As [#lookUp], for a constant of a stored definition, whose reader needs no USAGE on the
+  /// schema.
   default @Nullable Long lookUpStored(TypeKind kind, String name) {
     return lookUp(kind, name);
   }

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Binds the `reg*` constants that a stored definition keeps as names, such as those of routines and
-/// indexes. A plain cast would ask the reader for USAGE on a schema that only the author named.
+/// Binds the `reg*` constants that a stored definition keeps as names, such as those of routines
+/// and indexes. A plain cast would ask the reader for USAGE on a schema that only the author named.
 final class StoredNames {
   private static final SqlType TEXTS = SqlType.array(SqlType.TEXT);
   private static final ResolvedOperator ONE =
@@ -66,7 +66,10 @@ final class StoredNames {
     for (Object name : names.values()) {
       oids.add(name == null ? null : oid((String) name, kind, context));
     }
-    return TextFormat.format(new ArrayValue(SqlType.TEXT, oids, names.dimensions(), names.lowerBounds()), TEXTS, context);
+    return TextFormat.format(
+        new ArrayValue(SqlType.TEXT, oids, names.dimensions(), names.lowerBounds()),
+        TEXTS,
+        context);
   }
 
   private static ResolvedOperator operator(String name, Function.Scalar code) {

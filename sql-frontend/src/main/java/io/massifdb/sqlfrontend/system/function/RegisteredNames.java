@@ -127,10 +127,7 @@ final class RegisteredNames {
 
   /// The name; 42501 unless the role may use the schema that qualifies it.
   private List<String> usable(List<String> name) {
-    database
-        .order()
-        .qualifier(name)
-        .ifPresent(usageCheck);
+    database.order().qualifier(name).ifPresent(usageCheck);
     return name;
   }
 
@@ -166,8 +163,7 @@ final class RegisteredNames {
 
   private @Nullable SqlType userType(String name) {
     try {
-      return CatalogTypes.resolve(
-          SqlType.named(parts(name)), database.order(), usageCheck);
+      return CatalogTypes.resolve(SqlType.named(parts(name)), database.order(), usageCheck);
     } catch (SqlException e) {
       if (e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
         throw e;
