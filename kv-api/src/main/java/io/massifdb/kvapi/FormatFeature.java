@@ -43,14 +43,12 @@ public enum FormatFeature {
   COMPUTED_INDEX_KEYS(7),
   /// BEGIN ATOMIC bodies that change rows or have several statements refer to objects by id.
   RESOLVED_BODIES(7),
-
   /// A backup schedule stores the tables that it names without their partitions.
   SCHEDULES_FOLLOW_PARTITIONS(7),
   /// Privileges on types and languages, and those that owners have revoked from themselves.
   REVOCABLE_DEFAULTS(7),
   /// A domain over a domain names its base.
   BASE_DOMAINS(7),
-
   /// Any field of a descriptor with a number from 1000 on.
   DESCRIPTOR_FIELDS_FROM_1000(7);
 
