@@ -299,6 +299,7 @@ final class SimulatedMachine {
         node.completeInitialisation("");
       }
       node.awaitReady();
+      node.awaitSettings();
       started.sql.serve(node);
     } catch (IOException e) {
       brokenBecause = descriptor.id() + " cannot open its store: " + Failures.text(e);
