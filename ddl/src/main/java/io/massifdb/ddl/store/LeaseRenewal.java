@@ -14,7 +14,10 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +40,11 @@ final class LeaseRenewal {
 
   /** Held by whoever changes this node's lease entry. */
   private final ReentrantLock renewal = new ReentrantLock();
+
+  /** The oracle's time at the recent renewals, oldest first; guarded by {@link #renewal}. */
+  private final Deque<Reading> readings = new ArrayDeque<>();
+
+  private record Reading(long oracleMillis, long monotonicNanos) {}
 
   private volatile Timestamp lastPresent = Timestamp.ZERO;
   private volatile boolean closed;
@@ -62,7 +70,7 @@ final class LeaseRenewal {
     this.sharedRefresh = new SharedRefresh(scheduler, this::refresh);
   }
 
-  /** The oracle's present of some seconds ago. */
+  /** The oracle's present of some seconds ago, as if its clock had not jumped ahead lately. */
   Timestamp lastPresent() {
     return lastPresent;
   }
@@ -113,12 +121,29 @@ final class LeaseRenewal {
       }
       if (cache.loadNewest().version() > 0) {
         book.renewed(until, started + leaseLength.toNanos() * 9 / 10, unbroken);
-        lastPresent = written;
+        lastPresent = withoutRecentJumps(written);
         book.forgetEnded(written);
       }
     } finally {
       renewal.unlock();
     }
+  }
+
+  /**
+   * A jump of the oracle's clock ends all leases at once, but the other nodes go on resolving names
+   * under theirs until they renew them. They must still hear of a change during that time.
+   */
+  private Timestamp withoutRecentJumps(Timestamp present) {
+    long nanos = clock.monotonicNanos();
+    readings.removeIf(it -> nanos - it.monotonicNanos() > 2 * leaseLength.toNanos());
+    Timestamp earliest = present;
+    for (Reading reading : readings) {
+      long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nanos - reading.monotonicNanos());
+      earliest =
+          Timestamp.min(earliest, Timestamp.ofMillis(reading.oracleMillis() + elapsedMillis));
+    }
+    readings.add(new Reading(present.millis(), nanos));
+    return earliest;
   }
 
   /** Renews the lease until {@link #close}, and runs {@code also} after each renewal. */
