@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/// Who has USAGE on the languages of a database.
+/// The grants of USAGE on the languages of a database.
 ///
 /// @param changed by the name of each language on which something was granted or revoked
 public record LanguagePrivileges(Map<String, List<Privilege>> changed) {

@@ -30,7 +30,7 @@ public record Function(
     Implementation implementation,
     Origin origin) {
 
-  /// Who provides a function.
+  /// Where a function comes from.
   public sealed interface Origin {
     Origin BUILT_IN = new BuiltIn();
 

@@ -40,7 +40,7 @@ final class TransactionDecoder implements AutoCloseable {
   private final JournalReplay journal;
   private final Map<Long, PublishedSchema.Move> moves = new TreeMap<>();
 
-  /// Of the tables without a journal, those with unpublished deletes and those with inserts.
+  /// The tables without a journal that had unpublished deletes, and those that had inserts.
   private final Set<Long> withHiddenDeletes = new TreeSet<>();
 
   private final Set<Long> withInserts = new TreeSet<>();
