@@ -32,6 +32,7 @@ public final class DescriptorIdCodec {
           "parent_id",
           "parent_oid",
           "publication_id",
+          "base_domain_id",
           "source",
           "target");
 
