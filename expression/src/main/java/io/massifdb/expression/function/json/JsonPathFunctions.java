@@ -8,8 +8,10 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.JsonText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,44 +22,27 @@ public final class JsonPathFunctions {
   public static void register(FunctionRegistry registry) {
     String arguments = "(jsonb,jsonpath,jsonb=,bool=)";
     registry.strict(
-        "jsonb_path_exists" + arguments + " bool", (a, site) -> guarded(a, () -> exists(a, site)));
+        "jsonb_path_exists" + arguments + " bool", (a, site) -> exists(a, site, isSilent(a)));
     registry.strict(
-        "jsonb_path_match" + arguments + " bool",
-        (a, site) -> guarded(a, () -> match(a, site, false)));
+        "jsonb_path_match" + arguments + " bool", (a, site) -> match(a, site, isSilent(a)));
     registry.strict(
         "jsonb_path_query_array" + arguments + " jsonb",
-        (a, site) -> JsonText.write(found(a, site)));
+        (a, site) -> JsonText.write(found(a, site, isSilent(a))));
     registry.strict(
         "jsonb_path_query_first" + arguments + " jsonb",
         (a, site) -> {
-          List<Object> found = found(a, site);
+          List<Object> found = found(a, site, isSilent(a));
           return found.isEmpty() ? null : JsonText.write(found.getFirst());
         });
     registry.rows(
         "jsonb_path_query" + arguments + " jsonb",
-        (a, site) -> found(a, site).stream().map(JsonText::write).iterator());
-    registry.strict("@?(jsonb,jsonpath) bool", (a, site) -> silently(() -> exists(a, site)));
-    registry.strict("@@(jsonb,jsonpath) bool", (a, site) -> silently(() -> match(a, site, true)));
+        (a, site) -> found(a, site, isSilent(a)).stream().map(JsonText::write).iterator());
+    registry.strict("@?(jsonb,jsonpath) bool", (a, site) -> exists(a, site, true));
+    registry.strict("@@(jsonb,jsonpath) bool", (a, site) -> match(a, site, true));
   }
 
   private static boolean isSilent(@Nullable Object[] a) {
     return a.length > 3 && truth(a, 3);
-  }
-
-  private static @Nullable Object guarded(@Nullable Object[] a, Supplier<@Nullable Object> body) {
-    return isSilent(a) ? silently(body) : body.get();
-  }
-
-  /// Errors of the document's structure give NULL.
-  private static @Nullable Object silently(Supplier<@Nullable Object> body) {
-    try {
-      return body.get();
-    } catch (SqlException e) {
-      if (e.state().code().startsWith("22")) {
-        return null;
-      }
-      throw e;
-    }
   }
 
   private static JsonPathSteps steps(JsonPath path, @Nullable Object[] a, CallSite site) {
@@ -72,30 +57,30 @@ public final class JsonPathFunctions {
     return new JsonPathSteps(path, JsonText.parse(text(a, 0)), variables, site.context());
   }
 
-  private static List<Object> found(@Nullable Object[] a, CallSite site) {
+  /// A silenced error ends the search, and the items before it are the result.
+  private static List<Object> found(@Nullable Object[] a, CallSite site, boolean silent) {
     JsonPath path = JsonPathParser.parse(text(a, 1));
-    try {
-      return steps(path, a, site).items(path.root());
-    } catch (SqlException e) {
-      if (isSilent(a) && e.state().code().startsWith("22")) {
-        return List.of();
-      }
-      throw e;
-    }
+    JsonPathSteps steps = steps(path, a, site);
+    List<Object> found = new ArrayList<>();
+    Supplier<List<Object>> search =
+        () -> {
+          steps.forEach(path.root(), found::add);
+          return found;
+        };
+    return silent
+        ? Objects.requireNonNullElse(JsonPathSteps.silently(search), found)
+        : search.get();
   }
 
-  private static Boolean exists(@Nullable Object[] a, CallSite site) {
+  private static @Nullable Boolean exists(@Nullable Object[] a, CallSite site, boolean silent) {
     JsonPath path = JsonPathParser.parse(text(a, 1));
-    return !steps(path, a, site).items(path.root()).isEmpty();
+    JsonPathSteps steps = steps(path, a, site);
+    Supplier<Boolean> search = () -> steps.exists(path.root());
+    return silent ? JsonPathSteps.silently(search) : search.get();
   }
 
   private static @Nullable Object match(@Nullable Object[] a, CallSite site, boolean silent) {
-    JsonPath path = JsonPathParser.parse(text(a, 1));
-    JsonPathSteps steps = steps(path, a, site);
-    if (JsonPath.isCondition(path.root())) {
-      return steps.truth(path.root());
-    }
-    List<Object> items = steps.items(path.root());
+    List<Object> items = found(a, site, silent);
     if (items.size() == 1 && items.getFirst() instanceof Boolean truth) {
       return truth;
     }

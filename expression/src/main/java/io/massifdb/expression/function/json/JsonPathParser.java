@@ -139,7 +139,7 @@ public final class JsonPathParser {
     if (word("like_regex")) {
       String pattern = quoted();
       JsonPath.LikeRegex like = new JsonPath.LikeRegex(left, pattern, word("flag") ? quoted() : "");
-      RegularExpressions.compile(pattern, like.options());
+      RegularExpressions.check(pattern, like.options());
       return like;
     }
     if (word("is")) {

@@ -5,7 +5,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.json.JsonPath.Node;
 import io.massifdb.expression.function.regex.RegexSearch;
-import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextParser;
@@ -13,7 +12,6 @@ import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
-import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -22,16 +20,25 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Follows a path through one document.
 final class JsonPathSteps {
   private static final SqlState MEMBER_NOT_FOUND = new SqlState("2203A");
   private static final SqlState ARRAY_NOT_FOUND = new SqlState("22039");
+  private static final SqlState NUMBER_NOT_FOUND = new SqlState("2203B");
   private static final SqlState OBJECT_NOT_FOUND = new SqlState("2203C");
   private static final SqlState INVALID_SUBSCRIPT = new SqlState("22033");
   private static final SqlState SINGLETON_REQUIRED = new SqlState("22038");
   private static final SqlState NON_NUMERIC = new SqlState("22036");
+
+  /// Takes the items of a step.
+  private interface Sink {
+    /// Returns whether the search goes on.
+    boolean take(Object item);
+  }
 
   private final Object document;
   private final Map<?, ?> variables;
@@ -39,67 +46,78 @@ final class JsonPathSteps {
   private final EvaluationContext context;
   private final LongLoop loop = new LongLoop();
   private long objects;
+  private boolean lenient;
 
   JsonPathSteps(JsonPath path, Object document, Map<?, ?> variables, EvaluationContext context) {
     this.context = context;
     this.document = document;
     this.variables = variables;
     this.lax = !path.strict();
+    this.lenient = lax;
   }
 
-  /// The items that the path selects; a condition gives one truth value, or null.
-  List<Object> items(Node node) {
-    if (JsonPath.isCondition(node)) {
-      Boolean truth = truth(node, document, null);
-      return List.of(truth == null ? JsonText.parse("null") : truth);
-    }
-    return items(node, document, null);
+  /// Passes on the items that the path selects, one by one, so the consumer keeps those that came
+  /// before an error. A condition gives one item: its truth value, or JSON's null.
+  void forEach(Node node, Consumer<Object> consumer) {
+    visit(
+        node,
+        document,
+        null,
+        item -> {
+          consumer.accept(item);
+          return true;
+        });
   }
 
-  @Nullable Boolean truth(Node node) {
-    return truth(node, document, null);
+  boolean exists(Node node) {
+    return exists(node, document, null);
   }
 
+  /// A lax path ends at its first item. A strict one must also be free of errors behind it.
+  private boolean exists(Node node, Object current, @Nullable Integer last) {
+    return lax ? !visit(node, current, last, _ -> false) : !items(node, current, last).isEmpty();
+  }
+
+  private List<Object> items(Node node, Object current, @Nullable Integer last) {
+    List<Object> found = new ArrayList<>();
+    visit(node, current, last, found::add);
+    return found;
+  }
+
+  /// Takes each item through all further steps before it looks for the next, as PostgreSQL does.
+  ///
   /// @param current what `@` means
   /// @param last what `last` means in the subscript that is computed, null outside of one
-  private List<Object> items(Node node, Object current, @Nullable Integer last) {
+  /// @return false if the sink has ended the search
+  private boolean visit(Node node, Object current, @Nullable Integer last, Sink sink) {
     loop.turn();
     return switch (node) {
-      case JsonPath.Item(boolean inner) -> List.of(inner ? current : document);
-      case JsonPath.Variable(String name) -> List.of(variable(name));
-      case JsonPath.Literal(Object value) -> List.of(value);
-      case JsonPath.Last _ -> List.of(Numeric.of(Objects.requireNonNull(last).longValue()));
+      case JsonPath.Item(boolean inner) -> sink.take(inner ? current : document);
+      case JsonPath.Variable(String name) -> sink.take(variable(name));
+      case JsonPath.Literal(Object value) -> sink.take(value);
+      case JsonPath.Last _ -> sink.take(Numeric.of(Objects.requireNonNull(last).longValue()));
       case JsonPath.Member(Node of, String key) ->
-          members(items(of, current, last), key, lax || isDescended(of));
-      case JsonPath.Descendants levels -> {
-        List<Object> found = new ArrayList<>();
-        items(levels.of(), current, last).forEach(item -> descend(item, 0, levels, found));
-        yield found;
-      }
-      case JsonPath.Elements elements -> elements(elements, current, last);
+          visit(of, current, last, unwrapping(item -> members(item, key, sink)));
+      case JsonPath.Descendants levels ->
+          visit(levels.of(), current, last, item -> descend(item, 0, levels, lenient(sink)));
+      case JsonPath.Elements(Node of, List<JsonPath.Range> ranges) ->
+          visit(of, current, last, item -> elements(item, ranges, current, sink));
       case JsonPath.Filter(Node of, Node condition) ->
-          unwrapped(items(of, current, last)).stream()
-              .filter(item -> Boolean.TRUE.equals(truth(condition, item, last)))
-              .toList();
-      case JsonPath.Method(Node of, String name) -> methods(items(of, current, last), name);
+          visit(
+              of,
+              current,
+              last,
+              unwrapping(
+                  item -> !Boolean.TRUE.equals(truth(condition, item, last)) || sink.take(item)));
+      case JsonPath.Method(Node of, String name) -> visit(of, current, last, applying(name, sink));
       case JsonPath.Arithmetic(char symbol, Node left, Node right) ->
-          List.of(
+          sink.take(
               calculated(
                   symbol,
                   number(items(left, current, last), symbol),
                   number(items(right, current, last), symbol)));
-      case JsonPath.Signed(char sign, Node operand) -> {
-        List<Object> signed = new ArrayList<>();
-        for (Object item : unwrapped(items(operand, current, last))) {
-          if (!(item instanceof Numeric number)) {
-            throw new SqlException(
-                NON_NUMERIC,
-                "operand of unary jsonpath operator " + sign + " is not a numeric value");
-          }
-          signed.add(sign == '-' ? NumericArithmetic.negate(number) : number);
-        }
-        yield signed;
-      }
+      case JsonPath.Signed(char sign, Node operand) ->
+          each(unwrapped(items(operand, current, last)), item -> sink.take(signed(sign, item)));
       case JsonPath.Comparison _,
           JsonPath.Both _,
           JsonPath.Either _,
@@ -109,9 +127,45 @@ final class JsonPathSteps {
           JsonPath.LikeRegex _,
           JsonPath.StartsWith _ -> {
         Boolean truth = truth(node, current, last);
-        yield List.of(truth == null ? JsonText.parse("null") : truth);
+        yield sink.take(truth == null ? JsonText.parse("null") : truth);
       }
     };
+  }
+
+  private boolean each(Collection<?> items, Sink sink) {
+    for (Object item : items) {
+      loop.turn();
+      if (!sink.take(Objects.requireNonNull(item))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// In a lax path the sink gets the elements of an array in its place.
+  private Sink unwrapping(Sink sink) {
+    return item -> (lax && item instanceof List<?> list) ? each(list, sink) : sink.take(item);
+  }
+
+  /// Behind `.**` even a strict path passes over items of another structure.
+  private Sink lenient(Sink sink) {
+    return item -> {
+      boolean before = lenient;
+      lenient = true;
+      try {
+        return sink.take(item);
+      } finally {
+        lenient = before;
+      }
+    };
+  }
+
+  /// Fails, or passes over an item whose structure does not fit the step.
+  private boolean mismatch(SqlState state, String message) {
+    if (!lenient) {
+      throw new SqlException(state, message);
+    }
+    return true;
   }
 
   private Object variable(String name) {
@@ -123,111 +177,71 @@ final class JsonPathSteps {
     return value;
   }
 
-  /// Lax: the elements of arrays in their place.
   private List<Object> unwrapped(List<Object> items) {
-    if (!lax || items.stream().noneMatch(List.class::isInstance)) {
-      return items;
-    }
     List<Object> all = new ArrayList<>();
-    for (Object item : items) {
-      if (item instanceof List<?> list) {
-        list.forEach(element -> all.add(Objects.requireNonNull(element)));
-      } else {
-        all.add(item);
-      }
-    }
+    each(items, unwrapping(all::add));
     return all;
   }
 
-  private void descend(Object item, int depth, JsonPath.Descendants levels, List<Object> found) {
-    loop.turn();
+  private boolean descend(Object item, int depth, JsonPath.Descendants levels, Sink sink) {
     Collection<?> parts =
         item instanceof Map<?, ?> object
             ? object.values()
             : item instanceof List<?> list ? list : null;
-    if (depth >= levels.from()
-        || (levels.from() == JsonPath.Descendants.LAST && parts == null && depth > 0)) {
-      found.add(item);
+    boolean selected =
+        depth >= levels.from()
+            || (levels.from() == JsonPath.Descendants.LAST && parts == null && depth > 0);
+    if (selected && !sink.take(item)) {
+      return false;
     }
-    if (parts != null && depth < levels.until()) {
-      parts.forEach(part -> descend(Objects.requireNonNull(part), depth + 1, levels, found));
-    }
+    return parts == null
+        || depth >= levels.until()
+        || each(parts, part -> descend(part, depth + 1, levels, sink));
   }
 
-  /// Behind `.**` even a strict path passes over what has no such member.
-  private static boolean isDescended(Node node) {
-    return node instanceof JsonPath.Descendants
-        || (node instanceof JsonPath.Member member && isDescended(member.of()));
+  private boolean members(Object item, @Nullable String key, Sink sink) {
+    if (!(item instanceof Map<?, ?> object)) {
+      return key == null
+          ? mismatch(
+              OBJECT_NOT_FOUND,
+              "jsonpath wildcard member accessor can only be applied to an object")
+          : mismatch(MEMBER_NOT_FOUND, "jsonpath member accessor can only be applied to an object");
+    }
+    if (key == null) {
+      return each(object.values(), sink);
+    }
+    Object value = object.get(key);
+    return value != null
+        ? sink.take(value)
+        : lenient || mismatch(MEMBER_NOT_FOUND, "JSON object does not contain key \"" + key + "\"");
   }
 
-  private List<Object> members(List<Object> items, @Nullable String key, boolean lenient) {
-    List<Object> found = new ArrayList<>();
-    for (Object item : unwrapped(items)) {
-      loop.turn();
-      if (!(item instanceof Map<?, ?> object)) {
-        if (!lenient) {
-          throw new SqlException(
-              key == null ? OBJECT_NOT_FOUND : MEMBER_NOT_FOUND,
-              key == null
-                  ? "jsonpath wildcard member accessor can only be applied to an object"
-                  : "jsonpath member accessor can only be applied to an object");
-        }
-        continue;
+  private boolean elements(Object item, List<JsonPath.Range> ranges, Object current, Sink sink) {
+    if (!lax && !(item instanceof List<?>)) {
+      return mismatch(
+          ARRAY_NOT_FOUND,
+          ranges.isEmpty()
+              ? "jsonpath wildcard array accessor can only be applied to an array"
+              : "jsonpath array accessor can only be applied to an array");
+    }
+    List<?> list = item instanceof List<?> array ? array : List.of(item);
+    if (ranges.isEmpty()) {
+      return each(list, sink);
+    }
+    for (JsonPath.Range range : ranges) {
+      int from = subscript(range.from(), current, list.size() - 1);
+      Node until = range.to();
+      int to = until == null ? from : subscript(until, current, list.size() - 1);
+      if (!lenient && (from < 0 || from > to || to >= list.size())) {
+        throw new SqlException(INVALID_SUBSCRIPT, "jsonpath array subscript is out of bounds");
       }
-      if (key == null) {
-        object.values().forEach(value -> found.add(Objects.requireNonNull(value)));
-        continue;
-      }
-      Object value = object.get(key);
-      if (value != null) {
-        found.add(value);
-      } else if (!lenient) {
-        throw new SqlException(
-            MEMBER_NOT_FOUND, "JSON object does not contain key \"" + key + "\"");
+      int first = Math.max(from, 0);
+      int end = Math.min(to, list.size() - 1) + 1;
+      if (first < end && !each(list.subList(first, end), sink)) {
+        return false;
       }
     }
-    return found;
-  }
-
-  private List<Object> elements(
-      JsonPath.Elements elements, Object current, @Nullable Integer last) {
-    List<Object> found = new ArrayList<>();
-    for (Object item : items(elements.of(), current, last)) {
-      loop.turn();
-      List<?> list;
-      if (item instanceof List<?> array) {
-        list = array;
-      } else if (lax) {
-        list = List.of(item);
-      } else {
-        throw new SqlException(
-            ARRAY_NOT_FOUND,
-            elements.ranges().isEmpty()
-                ? "jsonpath wildcard array accessor can only be applied to an array"
-                : "jsonpath array accessor can only be applied to an array");
-      }
-      if (elements.ranges().isEmpty()) {
-        list.forEach(element -> found.add(Objects.requireNonNull(element)));
-      }
-      for (JsonPath.Range range : elements.ranges()) {
-        int from = subscript(range.from(), current, list.size() - 1);
-        Node until = range.to();
-        int to = until == null ? from : subscript(until, current, list.size() - 1);
-        Work.checkpoint();
-        Headroom.require((long) Long.BYTES * found.size());
-        addRange(list, from, to, found);
-      }
-    }
-    return found;
-  }
-
-  private void addRange(List<?> list, int from, int to, List<Object> found) {
-    if (!lax && (from < 0 || from > to || to >= list.size())) {
-      throw new SqlException(INVALID_SUBSCRIPT, "jsonpath array subscript is out of bounds");
-    }
-    for (int i = Math.max(from, 0); i <= Math.min(to, list.size() - 1); i++) {
-      found.add(Objects.requireNonNull(list.get(i)));
-    }
+    return true;
   }
 
   private int subscript(Node node, Object current, int last) {
@@ -265,13 +279,31 @@ final class JsonPathSteps {
     };
   }
 
-  private List<Object> methods(List<Object> items, String name) {
-    List<Object> results = new ArrayList<>();
-    boolean whole = name.equals("type") || name.equals("size");
-    for (Object item : whole ? items : unwrapped(items)) {
-      results.addAll(name.equals("keyvalue") ? pairs(item) : List.of(method(item, name)));
+  private static Numeric signed(char sign, Object item) {
+    if (!(item instanceof Numeric number)) {
+      throw new SqlException(
+          NUMBER_NOT_FOUND,
+          "operand of unary jsonpath operator " + sign + " is not a numeric value");
     }
-    return results;
+    return sign == '-' ? NumericArithmetic.negate(number) : number;
+  }
+
+  private Sink applying(String method, Sink sink) {
+    return switch (method) {
+      case "type" -> item -> sink.take(JsonFunctions.typeName(item));
+      case "size" -> item -> size(item, sink);
+      case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
+      default -> unwrapping(item -> sink.take(numericMethod(item, method)));
+    };
+  }
+
+  private boolean size(Object item, Sink sink) {
+    if (item instanceof List<?> list) {
+      return sink.take(Numeric.of((long) list.size()));
+    }
+    return lax
+        ? sink.take(Numeric.of(1L))
+        : mismatch(ARRAY_NOT_FOUND, "jsonpath item method .size() can only be applied to an array");
   }
 
   /// The pairs of one object have the same id.
@@ -314,19 +346,8 @@ final class JsonPathSteps {
         NON_NUMERIC, "argument of jsonpath item method .double() is not a double precision number");
   }
 
-  private Object method(Object item, String name) {
+  private static Numeric numericMethod(Object item, String name) {
     return switch (name) {
-      case "type" -> JsonFunctions.typeName(item);
-      case "size" -> {
-        if (item instanceof List<?> list) {
-          yield Numeric.of((long) list.size());
-        }
-        if (!lax) {
-          throw new SqlException(
-              ARRAY_NOT_FOUND, "jsonpath item method .size() can only be applied to an array");
-        }
-        yield Numeric.of(1L);
-      }
       case "double" -> asDouble(item);
       case "abs" -> Numeric.of(numeric(item, name).value().abs());
       case "floor" -> rounded(numeric(item, name), RoundingMode.FLOOR);
@@ -368,10 +389,7 @@ final class JsonPathSteps {
         yield value == null ? null : (Boolean) !value;
       }
       case JsonPath.IsUnknown(Node operand) -> truth(operand, current, last) == null;
-      case JsonPath.Exists(Node operand) -> {
-        List<Object> items = quietly(operand, current, last);
-        yield items == null ? null : (Boolean) !items.isEmpty();
-      }
+      case JsonPath.Exists(Node operand) -> silently(() -> exists(operand, current, last));
       case JsonPath.Comparison comparison -> compared(comparison, current, last);
       case JsonPath.LikeRegex like ->
           anyMatch(
@@ -409,10 +427,10 @@ final class JsonPathSteps {
     };
   }
 
-  /// Errors inside a condition make it unknown.
-  private @Nullable List<Object> quietly(Node node, Object current, @Nullable Integer last) {
+  /// Returns null after an error that the document causes, which makes a condition unknown.
+  static <T> @Nullable T silently(Supplier<T> search) {
     try {
-      return items(node, current, last);
+      return search.get();
     } catch (SqlException e) {
       if (!e.state().code().startsWith("22")) {
         throw e;
@@ -427,7 +445,7 @@ final class JsonPathSteps {
 
   private @Nullable Boolean anyMatch(
       Node operand, Object current, @Nullable Integer last, Test test) {
-    List<Object> items = quietly(operand, current, last);
+    List<Object> items = silently(() -> items(operand, current, last));
     return items == null ? null : any(unwrapped(items), test);
   }
 
@@ -445,7 +463,7 @@ final class JsonPathSteps {
 
   private @Nullable Boolean compared(
       JsonPath.Comparison comparison, Object current, @Nullable Integer last) {
-    List<Object> rights = quietly(comparison.right(), current, last);
+    List<Object> rights = silently(() -> items(comparison.right(), current, last));
     if (rights == null) {
       return null;
     }
