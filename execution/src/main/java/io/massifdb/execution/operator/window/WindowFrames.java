@@ -33,14 +33,14 @@ final class WindowFrames {
       throw new SqlException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "frame " + which + " offset must not be null");
     }
-    boolean negative =
+    boolean invalid =
         switch (value) {
           case Interval interval -> interval.compareTo(Interval.ZERO) < 0;
-          case Numeric numeric -> numeric.compareTo(Numeric.ZERO) < 0;
-          case Number number -> number.doubleValue() < 0;
+          case Numeric numeric -> numeric.isNaN() || numeric.compareTo(Numeric.ZERO) < 0;
+          case Number number -> Double.isNaN(number.doubleValue()) || number.doubleValue() < 0;
           default -> throw new AssertionError("an offset of " + expression.type());
         };
-    if (negative) {
+    if (invalid) {
       throw new SqlException(
           new SqlState("22013"),
           frame.unit() == WindowFrame.Unit.RANGE

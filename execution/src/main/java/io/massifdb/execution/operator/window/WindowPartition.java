@@ -4,6 +4,7 @@ import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.sort.DatumOrder;
 import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.SortKey;
 import io.massifdb.planner.plan.WindowFrame.Limit;
@@ -71,6 +72,13 @@ final class WindowPartition {
     }
     int low = positions.isNull(order[from]) ? groupStart(1) : 0;
     int high = positions.isNull(order[from + size() - 1]) ? groupStart(groups - 1) : size();
+    if (isNaN(values, row) && !isNaN(positions, row)) {
+      // An infinite offset leads away from an infinite value. PostgreSQL then takes every number to
+      // be within the bound.
+      return beyond
+          ? (isNaN(positions, high - 1) ? groupStart(group(high - 1)) : high)
+          : (isNaN(positions, low) ? groupStart(group(low) + 1) : low);
+    }
     while (low < high) {
       int middle = (low + high) >>> 1;
       int compared = DatumOrder.compare(positions, order[from + middle], values, order[from + row]);
@@ -82,6 +90,13 @@ final class WindowPartition {
       }
     }
     return low;
+  }
+
+  private boolean isNaN(Vector column, int row) {
+    Object value = column.get(order[from + row]);
+    return value instanceof Numeric numeric
+        ? numeric.isNaN()
+        : value instanceof Double number && number.isNaN();
   }
 
   @Nullable Object value(int column, int row) {
