@@ -7,7 +7,6 @@ import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.Numeric;
-import java.util.List;
 
 /// to_char, to_date, to_timestamp and to_number.
 public final class FormattingFunctions {
@@ -25,11 +24,11 @@ public final class FormattingFunctions {
     registry.strict(
         "to_char(interval,text) text",
         (a, _) -> DateTemplate.format(Arguments.interval(a, 0), text(a, 1)));
-    for (String type : List.of("int4", "int8")) {
-      registry.strict(
-          "to_char(" + type + ",text) text",
-          (a, _) -> NumberTemplate.format(Numeric.of(integer(a, 0)), text(a, 1)));
-    }
+    registry.strict(
+        "to_char(int4,text) text", (a, _) -> NumberTemplate.formatInt4(integer(a, 0), text(a, 1)));
+    registry.strict(
+        "to_char(int8,text) text",
+        (a, _) -> NumberTemplate.format(Numeric.of(integer(a, 0)), text(a, 1)));
     registry.strict(
         "to_char(numeric,text) text",
         (a, _) -> NumberTemplate.format(Arguments.numeric(a, 0), text(a, 1)));

@@ -73,6 +73,11 @@ final class NumberTemplate {
     return last;
   }
 
+  /// PostgreSQL prints the exponent form of an `integer` through a float, so a half rounds to even.
+  static String formatInt4(long value, String template) {
+    return format(BigDecimal.valueOf(value), new NumberPattern(template), RoundingMode.HALF_EVEN);
+  }
+
   static String format(Numeric value, String template) {
     NumberPattern pattern = new NumberPattern(template);
     if (value.isFinite()) {
