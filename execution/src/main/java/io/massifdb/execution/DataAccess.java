@@ -4,6 +4,7 @@ import io.massifdb.execution.flow.FlowSet;
 import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.write.RowMoves;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
@@ -98,6 +99,11 @@ public interface DataAccess {
   /// Where changes to published tables are recorded. An access that wraps another passes it on.
   default Journal journal() {
     return Journal.NONE;
+  }
+
+  /// Null where no cursor can see the writes.
+  default @Nullable RowMoves rowMoves() {
+    return null;
   }
 
   /// Writes, whatever is there.

@@ -4,6 +4,7 @@ import io.massifdb.execution.flow.FlowSet;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.execution.write.RowMoves;
 import io.massifdb.expression.SqlFailures;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
@@ -37,7 +38,8 @@ public record TransactionAccess(
     boolean guards,
     @Nullable Flows flows,
     TableUsage usage,
-    Journal journal)
+    Journal journal,
+    @Nullable RowMoves rowMoves)
     implements DataAccess {
 
   public TransactionAccess(
@@ -46,7 +48,7 @@ public record TransactionAccess(
       boolean guards,
       @Nullable Flows flows,
       TableUsage usage) {
-    this(transaction, checksAtCommit, guards, flows, usage, Journal.NONE);
+    this(transaction, checksAtCommit, guards, flows, usage, Journal.NONE, null);
   }
 
   public TransactionAccess(
@@ -162,7 +164,7 @@ public record TransactionAccess(
 
   @Override
   public DataAccess checkingAtOnce() {
-    return new TransactionAccess(transaction, false, guards, flows, usage, journal);
+    return new TransactionAccess(transaction, false, guards, flows, usage, journal, rowMoves);
   }
 
   @Override

@@ -28,6 +28,9 @@ final class RowWriter {
   private final EvaluationContext context;
   private final @Nullable RowJournal journal;
 
+  /// Null unless a cursor is open on the table.
+  private final @Nullable RowMoves moves;
+
   /// Whether the rows are stored under numbers of [RowIdSource]. Nobody else has them, so that
   /// nothing is looked up: what a long COPY has read must be valid at its commit.
   private final boolean numbered;
@@ -42,6 +45,8 @@ final class RowWriter {
     this.indexes = Each.filter(table.indexes(), index -> index.inverted() == null);
     this.inverted = new InvertedEntries(table, data, context);
     this.journal = RowJournal.of(table, data, inverted.exclusions());
+    RowMoves all = data.rowMoves();
+    this.moves = all != null && all.isWatched(table) ? all : null;
     this.data = data;
     this.context = context;
     this.numbered =
@@ -74,6 +79,9 @@ final class RowWriter {
     }
     inverted.add(null, row);
     record(null, row);
+    if (moves != null) {
+      moves.arrive(table, null, row);
+    }
   }
 
   private void record(@Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
@@ -129,6 +137,9 @@ final class RowWriter {
 
   void delete(@Nullable Object[] row) {
     record(row, null);
+    if (moves != null) {
+      moves.leave(table, row);
+    }
     inverted.remove(row, null);
     for (IndexLayout index : indexes) {
       delete(index, row);
@@ -167,10 +178,17 @@ final class RowWriter {
             && !Arrays.equals(index.value(oldRow), index.value(newRow)));
   }
 
+  private boolean changesKey(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    return !table.primary().key(oldRow).equals(table.primary().key(newRow));
+  }
+
   /// First half of an update: removes the entries whose key changes. The halves are apart so that a
   /// statement can move rows to keys that others of its rows leave.
   void removeOld(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
     record(oldRow, newRow);
+    if (moves != null && changesKey(oldRow, newRow)) {
+      moves.leave(table, oldRow);
+    }
     inverted.remove(oldRow, newRow);
     for (IndexLayout index : indexes) {
       if (!index.state().isWritten()
@@ -184,6 +202,9 @@ final class RowWriter {
 
   /// Second half of an update.
   void addNew(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    if (moves != null && changesKey(oldRow, newRow)) {
+      moves.arrive(table, oldRow, newRow);
+    }
     inverted.add(oldRow, newRow);
     for (IndexLayout index : indexes) {
       if (!index.state().isWritten() || !index.includes(newRow)) {

@@ -192,13 +192,7 @@ public final class CursorCommands {
     executor.requireRights(plan);
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
     transaction.seen(); // a restart of the transaction would lose the cursor
-    return new CursorRows(
-            source,
-            transaction.open().suspendStatement(!plan.readOnly()),
-            plan,
-            keeps,
-            memory,
-            spill())
+    return new CursorRows(source, transaction, plan, keeps, memory, spill())
         .counted(portal.parameters());
   }
 

@@ -11,7 +11,9 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.StatementView;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +36,8 @@ final class CursorRows {
   private final List<SqlType> types;
   private final CursorShape shape;
   private final @Nullable StatementView view;
+  private final @Nullable FetchedKeys keys;
+  private final boolean mayRepeatRows;
   private boolean keeps;
   private final PagedRows rows;
   private final SessionMemory memory;
@@ -47,15 +51,17 @@ final class CursorRows {
 
   CursorRows(
       ResultCursor source,
-      StatementView view,
+      SessionTransaction transaction,
       PlannedStatement plan,
       boolean keeps,
       SessionMemory memory,
       SpillSpace spill) {
     this.source = source;
-    this.view = view;
+    this.view = transaction.open().suspendStatement(!plan.readOnly());
     this.types = plan.types();
     this.shape = CursorShape.of(plan.columns());
+    this.keys = shape.keyTables().isEmpty() ? null : new FetchedKeys(transaction, shape);
+    this.mayRepeatRows = joins(plan.plan());
     this.keeps = keeps;
     this.memory = memory;
     this.rows = new PagedRows(types, memory, spill);
@@ -66,9 +72,18 @@ final class CursorRows {
     this.view = null;
     this.types = Each.map(columns, Column::type);
     this.shape = CursorShape.of(columns);
+    this.keys = null;
+    this.mayRepeatRows = true;
     this.keeps = true;
     this.memory = memory;
     this.rows = new PagedRows(types, memory, spill);
+  }
+
+  private static boolean joins(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Binary
+        || plan instanceof PhysicalPlan.LookupJoin
+        || plan instanceof PhysicalPlan.ProjectSet
+        || Each.any(plan.children(), CursorRows::joins);
   }
 
   /// Counts the cursor and the values that its query keeps alive. If they do not fit, it is closed.
@@ -101,9 +116,11 @@ final class CursorRows {
     return shape;
   }
 
-  /** Null when it stands on no row. */
+  /** Returns the present key of the fetched row, or null when the cursor stands on no row. */
   @Nullable List<@Nullable Object> currentKey(long tableId) {
-    return isOnRow() ? shape.key(rows.get(position - 1), tableId) : null;
+    return isOnRow() && keys != null
+        ? keys.current(tableId, shape.key(rows.get(position - 1), tableId), position, mayRepeatRows)
+        : null;
   }
 
   /// Moves the cursor, hands over the rows that FETCH gives, and returns their number.
@@ -176,6 +193,7 @@ final class CursorRows {
 
   /** Reads all that is left: the cursor does not need its transaction any more. */
   void hold() {
+    closeKeys();
     boolean scrolls = keeps;
     keeps = true;
     readAll();
@@ -220,7 +238,14 @@ final class CursorRows {
     return true;
   }
 
+  private void closeKeys() {
+    if (keys != null) {
+      keys.close();
+    }
+  }
+
   void close() {
+    closeKeys();
     memory.release(reservedBytes);
     reservedBytes = 0;
     try (rows) {

@@ -84,13 +84,7 @@ public final class RoutineCursors {
     ResultCursor source = nested.open(plan, bindings);
     portal.knowColumns(CursorShape.of(plan.columns()).shown());
     portal.keep(
-        new CursorRows(
-                source,
-                transaction.open().suspendStatement(!plan.readOnly()),
-                plan,
-                portal.scrolls(),
-                memory(),
-                commands.spill())
+        new CursorRows(source, transaction, plan, portal.scrolls(), memory(), commands.spill())
             .counted(bindings.values()));
   }
 

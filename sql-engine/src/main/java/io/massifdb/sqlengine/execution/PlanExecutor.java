@@ -318,7 +318,13 @@ public final class PlanExecutor {
             && !transaction.nesting().isNested();
     return new ExecutionContext(
         new TransactionAccess(
-            transaction.open(), alone, guards, services.flows(), usage(), journal),
+            transaction.open(),
+            alone,
+            guards,
+            services.flows(),
+            usage(),
+            journal,
+            transaction.rowMoves()),
         evaluation,
         memoryBudget(),
         session.usage().spill(),

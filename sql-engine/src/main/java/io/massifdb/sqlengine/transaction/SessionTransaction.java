@@ -6,6 +6,7 @@ import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.write.RowMoves;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.StopSignal;
@@ -70,6 +71,7 @@ public final class SessionTransaction {
   private long beganMicros;
   private final DeferredReferences deferredReferences = new DeferredReferences();
 
+  private final RowMoves rowMoves = new RowMoves();
   private final NotificationRequests notifications = new NotificationRequests();
 
   /** Begins the transaction below at a time in the past; null when it reads the present. */
@@ -92,6 +94,7 @@ public final class SessionTransaction {
       int notifications,
       int audited,
       Runnable deferred,
+      Runnable rowMoves,
       Runnable settings) {}
 
   public SessionTransaction(
@@ -438,6 +441,10 @@ public final class SessionTransaction {
     return deferredReferences;
   }
 
+  public RowMoves rowMoves() {
+    return rowMoves;
+  }
+
   public SessionAudit audit() {
     return audit;
   }
@@ -484,6 +491,7 @@ public final class SessionTransaction {
             notifications.mark(),
             audit.mark(),
             deferredReferences.restorer(),
+            rowMoves.restorer(),
             settings.restorer()));
     seen();
   }
@@ -503,6 +511,7 @@ public final class SessionTransaction {
     notifications.rollbackTo(savepoint.notifications());
     audit.rolledBackTo(savepoint.audited());
     savepoint.deferred().run();
+    savepoint.rowMoves().run();
     savepoint.settings().run();
     readOnly = isOn("transaction_read_only");
     savepoints.subList(at + 1, savepoints.size()).clear();
@@ -532,9 +541,11 @@ public final class SessionTransaction {
   /** For a statement that may be restarted: takes back what its routines leave for the commit. */
   public Runnable statementRestorer() {
     Runnable deferred = deferredReferences.restorer();
+    Runnable moves = rowMoves.restorer();
     int requests = notifications.mark();
     return () -> {
       deferred.run();
+      moves.run();
       notifications.rollbackTo(requests);
     };
   }
