@@ -69,6 +69,11 @@ public final class Rights {
     return new Rights(catalog, user, role, unrestricted, inherited, read);
   }
 
+  /// The role that chose to read the past, even within a SECURITY DEFINER routine.
+  public Rights pastReader() {
+    return past == null ? this : past.reader().reading(past);
+  }
+
   /// The rights of another role in the same transaction.
   public Rights ofRole(String name) {
     return of(catalog, name, false).reading(past);

@@ -142,7 +142,7 @@ public final class Roles {
     if (role.name().equals(context.user())) {
       throw new SqlException(SqlState.OBJECT_IN_USE, "current user cannot be dropped");
     }
-    if (PredefinedRole.hasId(role.id())) {
+    if (isReserved(role)) {
       throw new SqlException(
           SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
           "cannot drop role " + role.name() + " because it is required by the database system");
@@ -171,9 +171,14 @@ public final class Roles {
     return withPasswordNotice(catalog, statement.options(), role.name());
   }
 
+  /** Schemas name `pg_database_owner` as their owner, so a rename would hand them all over. */
+  private static boolean isReserved(RoleDescriptor role) {
+    return PredefinedRole.hasId(role.id()) || role.name().equals(RoleDescriptor.DATABASE_OWNER);
+  }
+
   /** Refuses to alter a predefined role. */
   public static void requireUnreserved(RoleDescriptor role) {
-    if (PredefinedRole.hasId(role.id())) {
+    if (isReserved(role)) {
       throw new SqlException(
           new SqlState("42939"),
           "role name \"" + role.name() + "\" is reserved",

@@ -9,13 +9,15 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.UserType;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlfrontend.lexer.Lexer;
-import io.massifdb.sqlfrontend.lexer.SqlToken;
-import java.util.Arrays;
+import io.massifdb.sqlfrontend.deparse.DefinitionTree;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Node;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -61,33 +63,28 @@ final class FormatCheck {
         && table.columns().stream().anyMatch(it -> it.defaultSql() != null);
   }
 
-  /** Views, defaults and checks name built-in functions and types in their text. */
+  /** Views, defaults and checks refer to built-in functions and types by name. */
   private static boolean namesNew(Descriptor descriptor) {
     return descriptor instanceof Relation relation
-        && Definition.of(relation).stream().anyMatch(it -> namesNew(it.text()));
+        && Each.any(Definition.of(relation), it -> DefinitionTree.any(it, FormatCheck::isNew));
   }
 
-  private static boolean namesNew(String sql) {
-    List<SqlToken> tokens = Lexer.tokens(sql).tokens();
-    for (int i = 1; i < tokens.size(); i++) {
-      SqlToken first = tokens.get(i - 1);
-      SqlToken second = tokens.get(i);
-      if ((second.image.equals("(") && isNewFunction(first.value))
-          || (first.image.equals("::") && isNewType(second.value))) {
-        return true;
-      }
-    }
-    return false;
+  private static boolean isNew(Node node) {
+    return (node instanceof Expr.Call call && isNewFunction(call.simpleName()))
+        || (node instanceof Expr.Cast cast && isNew(cast.type()));
+  }
+
+  /** The parser leaves the names of the newer types to the catalog, since users may own them. */
+  private static boolean isNew(SqlType written) {
+    SqlType type = written.isArray() ? written.elementType() : written;
+    SqlType builtIn =
+        type.user() instanceof UserType.Name name ? SqlType.fromName(name.parts().getLast()) : type;
+    return builtIn != null && builtIn.feature() != FormatFeature.BASE;
   }
 
   private static boolean isNewFunction(String name) {
     List<Function> overloads = FunctionLibrary.functions(name);
     return !overloads.isEmpty()
         && overloads.stream().allMatch(it -> it.feature() != FormatFeature.BASE);
-  }
-
-  private static boolean isNewType(String name) {
-    return Arrays.stream(TypeKind.values())
-        .anyMatch(it -> it.feature() != FormatFeature.BASE && it.catalogName().equals(name));
   }
 }

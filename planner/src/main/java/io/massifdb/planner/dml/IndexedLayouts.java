@@ -10,6 +10,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.QueryPlanner;
@@ -17,6 +18,7 @@ import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.dependency.ReachedCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -56,9 +58,30 @@ public final class IndexedLayouts {
                   && !namesReplaceable(table, column, queries.catalog()),
               Each.any(
                   table.indexes(),
-                  it -> it.predicateChanged() && it.conditionColumnId() == column.id())));
+                  it ->
+                      it.conditionColumnId() == column.id()
+                          && (it.predicateChanged()
+                              || readsState(table, column, queries.catalog())))));
     }
     return layout.withObjectNames(table, queries.catalog()).with(layout.secondaries(), expressions);
+  }
+
+  /// Whether a routine that the predicate calls is not as immutable as it was declared. Its answer
+  /// for a row may then change at any time.
+  private static boolean readsState(
+      TableDescriptor table, ColumnDescriptor column, CatalogSnapshot catalog) {
+    if (!namesReplaceable(table, column, catalog)) {
+      return false;
+    }
+    ReachedCode code = ReachedCode.of(Definition.of(table, column.id()), catalog);
+    return code.isDynamic()
+        || !code.tables().isEmpty()
+        || Each.any(
+            code.builtIns(),
+            it ->
+                Each.all(
+                    FunctionLibrary.functions(it.name()),
+                    each -> each.isStable() || each.isVolatile()));
   }
 
   /// The definition decides, because the planned expression no longer shows an inlined routine. The

@@ -274,6 +274,50 @@ class WhoseRightsTest {
     denied(user, "SELECT v FROM t" + then);
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE VIEW mine AS SELECT v FROM t JOIN members USING (id) WHERE who = current_user",
+        "CREATE VIEW mine WITH (security_barrier) AS SELECT v FROM t WHERE id IN (SELECT id FROM"
+            + " members)",
+        "CREATE VIEW mine AS SELECT v FROM t WHERE is_member(id)",
+        "CREATE VIEW mine AS SELECT * FROM my_rows() v"
+      })
+  void aViewOrADefinerDoesNotDecideByFormerMembers(String view) throws Exception {
+    administer(
+        "CREATE TABLE members AS SELECT 1 AS id, '@'::name AS who",
+        "CREATE FUNCTION is_member(int) RETURNS boolean SECURITY DEFINER LANGUAGE plpgsql AS 'BEGIN"
+            + " RETURN $1 IN (SELECT id FROM members); END'",
+        "CREATE FUNCTION my_rows() RETURNS SETOF text SECURITY DEFINER LANGUAGE sql AS 'SELECT v"
+            + " FROM t JOIN members USING (id)'",
+        view,
+        "GRANT SELECT ON mine TO @");
+    String then = moment();
+    assertThat(rows(user, "SELECT v FROM mine" + then)).containsExactly("a");
+    administer("DELETE FROM members");
+    denied(user, "SELECT v FROM mine" + then);
+    assertThat(rows(admin, "SELECT count(*) FROM members" + then)).containsExactly("1");
+  }
+
+  @Test
+  void aViewThatTreatsAllReadersAlikeShowsItsPast() throws Exception {
+    administer(
+        "CREATE TABLE u AS SELECT 1 AS id",
+        "CREATE VIEW report AS SELECT v FROM t JOIN u USING (id)",
+        "GRANT SELECT ON report TO @");
+    String then = moment();
+    administer("DELETE FROM u");
+    assertThat(rows(user, "SELECT v FROM report" + then)).containsExactly("a");
+  }
+
+  @Test
+  void nobodyTakesOverTheRoleOfDatabaseOwners() {
+    for (String change : List.of("RENAME TO other", "LOGIN")) {
+      assertThatThrownBy(() -> administer("ALTER ROLE pg_database_owner " + change))
+          .hasFieldOrPropertyWithValue("SQLState", "42939");
+    }
+  }
+
   @Test
   void aLargeObjectOfThePastNeedsItsOwnerThenAndNow() throws Exception {
     run(user, "SELECT lo_from_bytea(1, 'a'), lo_from_bytea(2, 'b')");

@@ -5,6 +5,7 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -14,13 +15,19 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.dependency.ReachedCode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Refuses a read of the past if a table by which a policy decides has changed since. The policy
-/// would see the old rows, and so admit a role that was taken off a list of members.
+/// Refuses a read of the past if a table that decides on access has changed since. A policy, a view
+/// or a SECURITY DEFINER routine would see the old rows, and so admit a role that was taken off a
+/// list of members.
 public final class PolicyInputs {
+  private static final Set<String> IDENTITY_FUNCTIONS =
+      Set.of(
+          "current_user", "current_role", "user", "session_user", "current_setting", "pg_has_role");
+
   private final SessionTransaction transaction;
   private final History history;
 
@@ -44,9 +51,12 @@ public final class PolicyInputs {
   }
 
   public void requireUnchanged(List<Access> accesses, Rights user) {
-    boolean mayServePolicy = callsRoutine && transaction.nesting().isNested();
+    Rights reader = user.pastReader();
+    boolean lendsRights = !reader.owns(user.user());
+    boolean mayServePolicy = lendsRights || (callsRoutine && transaction.nesting().isNested());
     Set<Long> guarded = new HashSet<>();
     Set<Long> seen = new HashSet<>();
+    Set<Long> named = new HashSet<>();
     for (Access access : accesses) {
       if (access instanceof Access.OnPolicies it && it.apply() && guarded.add(it.tableId())) {
         TableDescriptor table =
@@ -63,6 +73,34 @@ public final class PolicyInputs {
           && (mayServePolicy || (callsSetFunction && !guarded.contains(it.relationId())))) {
         check(it.relationId(), seen, user);
       }
+    }
+    for (Access access : accesses) {
+      if (access instanceof Access.OnRelation it && named.add(it.relationId())) {
+        transaction
+            .catalog()
+            .table(it.relationId())
+            .filter(TableDescriptor::isView)
+            .ifPresent(view -> checkView(view, seen, user));
+      }
+    }
+  }
+
+  /// A view stands in for a policy if it is a security barrier or asks who reads it. Nothing tells
+  /// which of its tables is the list of members, so none may have changed unless it has just one.
+  private void checkView(TableDescriptor view, Set<Long> seen, Rights user) {
+    Rights reader = user.pastReader();
+    if (reader.ownsRelation(view)) {
+      return;
+    }
+    ReachedCode code = ReachedCode.of(Definition.queryOf(view), transaction.catalog());
+    boolean decides =
+        user.governing(view).properties().security().has(RowSecurity.Option.SECURITY_BARRIER)
+            || code.isDynamic()
+            || Each.any(code.builtIns(), it -> IDENTITY_FUNCTIONS.contains(it.name()));
+    if (decides
+        && (code.tables().size() > 1 || code.isDynamic())
+        && Each.any(code.tables(), it -> !reader.may("select", it))) {
+      check(view.id(), seen, user);
     }
   }
 
@@ -99,10 +137,12 @@ public final class PolicyInputs {
     // TRUNCATE and the removal of a partition change the spans, and write no rows.
     if (today.table(table.id()).filter(it -> spans(it, today).equals(spans)).isEmpty()
         || Each.any(spans, it -> history.hasChanged(it, transaction.open().readTimestamp()))) {
-      throw Authorizer.refusal("cannot apply a row-level security policy to the past")
+      throw Authorizer.refusal("cannot apply a rule of access to the past")
           .withDetail(
-              "The policy depends on table \"" + table.name() + "\", which has changed since.")
-          .withHint("Read a later time, or use a role that bypasses row-level security.");
+              "A policy, a view or a SECURITY DEFINER routine depends on table \""
+                  + table.name()
+                  + "\", which has changed since.")
+          .withHint("Read a later time, or use a role that needs none of them.");
     }
   }
 

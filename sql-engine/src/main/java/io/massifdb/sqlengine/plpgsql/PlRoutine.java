@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.plpgsql;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.routine.RoutineOptions;
-import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -16,6 +15,7 @@ import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.routine.CompiledRoutine;
 import io.massifdb.sqlengine.routine.RoutineInstance;
+import io.massifdb.sqlfrontend.plpgsql.Headings;
 import io.massifdb.sqlfrontend.plpgsql.Program;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
 import java.util.ArrayList;
@@ -42,27 +42,14 @@ public final class PlRoutine implements CompiledRoutine {
     this.instance = instance;
     this.routine = instance.routine();
     this.mode = mode(routine);
-    this.returns = returns(routine);
+    this.returns = Headings.returns(routine);
     for (int slot = 0; slot < routine.parameters().size(); slot++) {
       if (routine.parameters().get(slot).mode().isOutput()) {
         outputs.add(slot);
       }
     }
-    this.body = language.parse(routine.body().source(), heading(routine), routine.signature());
+    this.body = language.parse(routine.body().source(), Headings.of(routine), routine.signature());
     body.collation = instance.collation();
-  }
-
-  static Program.Heading heading(RoutineDescriptor routine) {
-    List<String> specials =
-        isTrigger(routine)
-            ? TriggerVariables.NAMES
-            : isPolymorphic(routine) ? List.of("$0") : List.of();
-    return new Program.Heading(
-        routine.name(),
-        Each.map(routine.parameters(), RoutineParameter::name),
-        specials,
-        returns(routine),
-        routine.returnsSet());
   }
 
   private static NestedStatements.Mode mode(RoutineDescriptor routine) {
@@ -78,30 +65,9 @@ public final class PlRoutine implements CompiledRoutine {
     return mayCommit ? NestedStatements.Mode.NON_ATOMIC : NestedStatements.Mode.ATOMIC;
   }
 
-  private static boolean isTrigger(RoutineDescriptor routine) {
-    return routine.result().kind() == TypeKind.TRIGGER;
-  }
-
-  private static boolean isPolymorphic(RoutineDescriptor routine) {
-    return !hasOutputs(routine) && routine.result().kind().isPolymorphic();
-  }
-
-  private static boolean hasOutputs(RoutineDescriptor routine) {
-    return Each.any(routine.parameters(), it -> it.mode().isOutput());
-  }
-
-  private static Program.Returns returns(RoutineDescriptor routine) {
-    if (routine.kind() == RoutineDescriptor.Kind.PROCEDURE) {
-      return Program.Returns.PROCEDURE;
-    }
-    return hasOutputs(routine)
-        ? Program.Returns.OUTPUTS
-        : routine.result().kind() == TypeKind.VOID ? Program.Returns.VOID : Program.Returns.VALUE;
-  }
-
   /** The types of the declarations must exist. */
   void validate() {
-    if (isTrigger(routine) && !routine.parameters().isEmpty()) {
+    if (Headings.isTrigger(routine) && !routine.parameters().isEmpty()) {
       throw new SqlException(
           new SqlState("42P13"),
           "trigger functions cannot have declared arguments",
@@ -118,7 +84,7 @@ public final class PlRoutine implements CompiledRoutine {
 
   @Override
   public @Nullable Object call(@Nullable Object[] arguments) {
-    if (isTrigger(routine)) {
+    if (Headings.isTrigger(routine)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "trigger functions can only be called as triggers");
     }
@@ -180,7 +146,7 @@ public final class PlRoutine implements CompiledRoutine {
       boolean given = routine.parameters().get(slot).mode().isInput();
       frame.define(slot, new Datum(given ? arguments[input++] : null, types.get(slot)));
     }
-    if (isPolymorphic(routine)) {
+    if (Headings.isPolymorphic(routine)) {
       frame.define(types.size(), new Datum(null, instance.result()));
     }
   }

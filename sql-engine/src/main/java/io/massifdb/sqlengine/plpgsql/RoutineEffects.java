@@ -3,14 +3,17 @@ package io.massifdb.sqlengine.plpgsql;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.effects.Effect;
 import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.dependency.ReachedCode;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.plpgsql.Command;
+import io.massifdb.sqlfrontend.plpgsql.Headings;
 import io.massifdb.sqlfrontend.plpgsql.PlParser;
 import io.massifdb.sqlfrontend.plpgsql.Program;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
@@ -50,7 +53,20 @@ public final class RoutineEffects implements LongFunction<Effect> {
         id, _ -> catalog.routine(id).map(this::ofRoutine).orElse(Effect.TABLES));
   }
 
+  /// A routine that is declared STABLE or IMMUTABLE may still call volatile ones.
   private Effect ofRoutine(RoutineDescriptor routine) {
+    if (routine.options().volatility() == RoutineOptions.Volatility.VOLATILE) {
+      return ownEffect(routine);
+    }
+    ReachedCode code = ReachedCode.of(routine, catalog, searchPath);
+    Effect inner =
+        strongest(code.routines(), this::ownEffect)
+            .and(strongest(List.copyOf(code.builtIns()), Effect::ofBuiltIn));
+    // The planner does not learn which sequences a body uses.
+    return code.isDynamic() ? Effect.TABLES : inner == Effect.DRAWS ? Effect.SESSION : inner;
+  }
+
+  private Effect ownEffect(RoutineDescriptor routine) {
     return switch (routine.options().volatility()) {
       case IMMUTABLE -> Effect.NONE;
       case STABLE -> Effect.OBSERVES;
@@ -67,10 +83,7 @@ public final class RoutineEffects implements LongFunction<Effect> {
     try {
       Program program =
           PlParser.parse(
-              routine.body().source(),
-              PlRoutine.heading(routine),
-              Variables.Precedence.NEITHER,
-              false);
+              routine.body().source(), Headings.of(routine), Variables.Precedence.NEITHER, false);
       Effect effect = of(program.body()).and(Effect.COMPUTES);
       // The planner does not learn which sequences the body uses.
       return effect == Effect.DRAWS ? Effect.SESSION : effect;

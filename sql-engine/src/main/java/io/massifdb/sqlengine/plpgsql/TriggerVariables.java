@@ -9,6 +9,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.plpgsql.Headings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,20 +17,7 @@ import java.util.Objects;
 /** What a trigger function sees of its trigger. */
 final class TriggerVariables {
   /** A trigger function has no parameters, so these have the first slots. */
-  static final List<String> NAMES =
-      List.of(
-          "new",
-          "old",
-          "tg_name",
-          "tg_when",
-          "tg_level",
-          "tg_op",
-          "tg_relid",
-          "tg_relname",
-          "tg_table_name",
-          "tg_table_schema",
-          "tg_nargs",
-          "tg_argv");
+  static final List<String> NAMES = Headings.TRIGGER_VARIABLES;
 
   private static final SqlType ARGUMENTS = SqlType.array(SqlType.TEXT);
 

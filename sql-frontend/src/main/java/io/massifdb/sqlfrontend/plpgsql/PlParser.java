@@ -83,7 +83,8 @@ public final class PlParser {
         List.copyOf(in.variables),
         body,
         found,
-        in.sqlCount,
+        List.copyOf(in.statements),
+        in.dynamic,
         precedence,
         printsStrict,
         List.copyOf(in.shadowing));

@@ -6,17 +6,23 @@ import java.util.List;
 /// A parsed body. Immutable.
 ///
 /// @param variables by slot: the parameters, the [Heading#specials], FOUND, then the declared ones
-/// @param sqlCount the ids of its [Sql] are below
+/// @param statements all its SQL, by id
+/// @param dynamic whether it has an EXECUTE
 /// @param printsStrictParameters `#print_strict_params on`
 /// @param shadowing the names of the variables that hide others
 public record Program(
     List<Variable> variables,
     Command.Block body,
     int found,
-    int sqlCount,
+    List<Sql> statements,
+    boolean dynamic,
     Variables.Precedence precedence,
     boolean printsStrictParameters,
     List<String> shadowing) {
+  public int sqlCount() {
+    return statements.size();
+  }
+
   /// What the body is told by the definition around it.
   ///
   /// @param label the routine's name, which qualifies its parameters

@@ -22,7 +22,8 @@ final class Source {
 
   final List<Variable> variables = new ArrayList<>();
   Names names;
-  int sqlCount;
+  final List<Sql> statements = new ArrayList<>();
+  boolean dynamic;
 
   private final String text;
   private final List<SqlToken> tokens;
@@ -213,7 +214,8 @@ final class Source {
         throw e;
       }
     }
-    return new Sql(sqlCount++, sql, names);
+    statements.add(new Sql(statements.size(), sql, names));
+    return statements.getLast();
   }
 
   // ---- variables

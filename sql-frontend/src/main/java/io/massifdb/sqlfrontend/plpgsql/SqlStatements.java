@@ -11,12 +11,14 @@ final class SqlStatements {
     if (!in.accept("execute")) {
       return Command.Query.of(in.statement(in.textUntil(end)));
     }
+    in.dynamic = true;
     Sql text = in.expressionUntil(end, "using");
     return new Command.Query(text, true, in.accept("using") ? in.expressionsUntil(end) : List.of());
   }
 
   /// Behind the word EXECUTE.
   static Command.Run execute(Source in) {
+    in.dynamic = true;
     Sql text = in.expressionUntil(";", "into", "using");
     List<Sql> using = List.of();
     List<Place> into = List.of();
