@@ -147,6 +147,23 @@ public final class EntryRewriter {
     return rewriters;
   }
 
+  /** Warns of the columns whose values keep the ids that objects had in the backup. */
+  public static List<String> remarks(Selection selection) {
+    List<String> remarks = new ArrayList<>();
+    for (TableDescriptor table : selection.storedTables()) {
+      for (ColumnDescriptor column : table.visibleColumns()) {
+        if (TypeParts.holdsIds(column.type()) && isComputedFrom(column, table)) {
+          remarks.add(
+              ("column \"%s\" of table \"%s\" keeps the oids of the backup, because a generated"
+                   + " column or an index was computed from them; the objects have new oids, so set"
+                   + " its values again")
+                  .formatted(column.name(), table.name()));
+        }
+      }
+    }
+    return remarks;
+  }
+
   private static boolean isComputedFrom(ColumnDescriptor column, TableDescriptor table) {
     return Each.any(
         table.columns(),

@@ -248,6 +248,19 @@ class BackupCoverageTest {
     return " AS OF SYSTEM TIME '" + rows(session, "SELECT massif_cluster_time()").getFirst() + "'";
   }
 
+  @Test
+  void oidsThatCannotFollowTheirObjectsAreNamed() throws SQLException {
+    run(
+        session,
+        "CREATE TABLE watched (follows regclass, stays regclass)",
+        "CREATE INDEX ON watched ((stays::oid::int8 + 1))");
+    run(session, "BACKUP DATABASE " + database + " INTO '" + uri + "'", "DROP TABLE watched");
+    assertThat(warnings("RESTORE TABLE watched" + latest))
+        .singleElement()
+        .asString()
+        .contains("\"stays\"");
+  }
+
   private List<String> warnings(String sql) throws SQLException {
     List<String> found = new ArrayList<>();
     try (Statement statement = session.createStatement()) {

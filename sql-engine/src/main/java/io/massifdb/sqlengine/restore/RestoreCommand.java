@@ -13,6 +13,7 @@ import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.job.JobDefinition;
 import io.massifdb.ddl.job.JobKind;
 import io.massifdb.ddl.job.JobProgress;
+import io.massifdb.ddl.restore.EntryRewriter;
 import io.massifdb.ddl.restore.IdAssignment;
 import io.massifdb.ddl.restore.IdMap;
 import io.massifdb.ddl.restore.LostForeignKeys;
@@ -132,6 +133,7 @@ public final class RestoreCommand {
     List<String> remarks =
         new ArrayList<>(new Publishing(services, selection, ids).check().remarks());
     remarks.addAll(names.remarks(statement.targets()));
+    remarks.addAll(EntryRewriter.remarks(selection));
     remarks.addAll(LostForeignKeys.remarks(selection));
     remarks.addAll(RestoredSequences.remarks(selection, chain.last()));
     if (request.isOfCluster()) {
