@@ -95,7 +95,7 @@ public final class Deparser {
               .withAuthor(Rights.of(catalog, routine.owner(), false));
     }
     try {
-      return new Deparser(beside, session)
+      return new Deparser(beside, EvaluationContext.NONE)
           .store(definition, CanonicalText::withoutSession, UnaryOperator.identity());
     } catch (SqlException e) {
       Work.checkpoint();
@@ -204,7 +204,12 @@ public final class Deparser {
             style != Style.STORED && !(definition.isBody() && tree.expression() != null), width);
     Printer printer =
         new Printer(
-            style, resolutions, layout, objects, new Literals(style, objects, spelling), retyped);
+            style,
+            resolutions,
+            layout,
+            objects,
+            new Literals(style, objects, new NamedConstants(context, session, objects), spelling),
+            retyped);
     if (definition.isBody()) {
       layout.setLevel(1);
       printer.allowsChanges = true;

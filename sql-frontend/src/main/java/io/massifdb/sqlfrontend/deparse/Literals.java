@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.deparse;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.SqlException;
@@ -25,9 +26,11 @@ final class Literals {
 
   private final boolean stores;
   private final ObjectTexts objects;
+  private final NamedConstants names;
   private final Spelling spelling;
 
-  Literals(Style style, ObjectTexts objects, Spelling spelling) {
+  Literals(Style style, ObjectTexts objects, NamedConstants names, Spelling spelling) {
+    this.names = names;
     this.stores = style == Style.STORED;
     this.objects = objects;
     this.spelling = spelling;
@@ -74,13 +77,30 @@ final class Literals {
     if (plain.kind().isRegistered() && !literal.stored()) {
       objects.requireUsage(literal.text());
     }
+    RoutineDescriptor routine =
+        stores || literal.stored() ? names.routine(literal, plain.kind()) : null;
+    if (routine != null) {
+      String oid =
+          stores ? StoredText.oid(routine.id()) : quoted(names.shown(routine, plain.kind()));
+      return new Printed(oid + cast, Shape.CONSTANT);
+    }
     String text =
         switch (plain.kind()) {
           case REGCONFIG, REGDICTIONARY ->
               objects.extensions.searchObject(SearchObject.Kind.of(plain.kind()), literal.text());
           default -> spelling.of(literal.text(), type.base().asRead());
         };
+    if (stores && !literal.stored() && namesSchemaObjects(plain)) {
+      text = names.qualified(text, plain);
+    }
     return stores ? new Printed(quoted(text) + cast, Shape.CONSTANT) : labelled(text, plain, label);
+  }
+
+  private static boolean namesSchemaObjects(SqlType type) {
+    return switch ((type.isArray() ? type.elementType() : type).kind()) {
+      case REGCLASS, REGTYPE, REGPROC, REGPROCEDURE -> true;
+      default -> false;
+    };
   }
 
   /// The user's object that a `regclass` or a `regtype` names.
