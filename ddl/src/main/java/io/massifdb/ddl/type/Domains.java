@@ -94,6 +94,36 @@ public final class Domains {
     return change;
   }
 
+  /**
+   * Adds a constraint. A domain from before format 7 does not name its base, so a warning names
+   * each one that looks as if it had been declared over this one.
+   */
+  private static SchemaChange tightened(
+      TypeDescriptor type,
+      DdlContext context,
+      BiFunction<TypeDescriptor, DdlContext, SchemaChange> step) {
+    SchemaChange change = withDerived(type, context, step);
+    for (TypeDescriptor other : context.catalog().types(type.databaseId())) {
+      if (other.isDomain()
+          && other.baseDomainId() == 0
+          && other.id() > type.id()
+          && holdsCopies(definition(other), definition(type))) {
+        change =
+            change.with(
+                new SchemaChange.Notice(
+                    "01000",
+                    "domain %s does not get the new constraint".formatted(other.name()),
+                    "It has the constraints of %s, but no base domain is recorded. Alter it too."
+                        .formatted(type.name())));
+      }
+    }
+    return change;
+  }
+
+  private static boolean holdsCopies(DomainType domain, DomainType of) {
+    return !of.checks().isEmpty() && domain.checks().containsAll(of.checks());
+  }
+
   private static DomainType definition(TypeDescriptor type) {
     return Objects.requireNonNull(type.type().domain());
   }
@@ -105,11 +135,6 @@ public final class Domains {
         : null;
   }
 
-  /** The checks with the same condition. A copy has another name if its own was taken. */
-  private static List<DomainType.Check> copies(DomainType domain, DomainType.Check check) {
-    return domain.checks().stream().filter(it -> it.sql().equals(check.sql())).toList();
-  }
-
   private static DomainType withCopy(DomainType domain, DomainType.Check check) {
     String name = find(domain, check.name()) == null ? check.name() : free(domain, check.name());
     List<DomainType.Check> checks = new ArrayList<>(domain.checks());
@@ -119,12 +144,7 @@ public final class Domains {
 
   private static DomainType withoutCopy(DomainType domain, DomainType.Check check) {
     List<DomainType.Check> checks = new ArrayList<>(domain.checks());
-    List<DomainType.Check> copies = copies(domain, check);
-    copies.stream()
-        .filter(it -> it.name().equals(check.name()))
-        .findFirst()
-        .or(() -> copies.stream().findFirst())
-        .ifPresent(checks::remove);
+    DomainType.copyOf(check, checks).ifPresent(checks::remove);
     return changed(domain, domain.notNull(), domain.defaultSql(), checks);
   }
 
@@ -217,7 +237,7 @@ public final class Domains {
       // The domains over this one keep NOT NULL, because they may have declared it themselves.
       return change(type, edit, context);
     }
-    return withDerived(
+    return tightened(
         type,
         context,
         (each, current) ->
@@ -234,7 +254,7 @@ public final class Domains {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     DomainType.Check check =
         with(definition(type), type.name(), add.check(), context).checks().getLast();
-    return withDerived(
+    return tightened(
         type,
         context,
         (each, current) -> {
@@ -344,7 +364,7 @@ public final class Domains {
     }
     DomainType.Check check = existing(type, drop.constraint());
     DomainType base = baseDomain(type, context);
-    if (base != null && copies(domain, check).size() <= copies(base, check).size()) {
+    if (base != null && !domain.checksBeyond(base).contains(check)) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT,
           missing(type, drop.constraint()),

@@ -4,7 +4,10 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A domain: another type with conditions that its values meet. A [SqlType] of a domain has the
@@ -33,6 +36,20 @@ public record DomainType(
 
   public DomainType {
     checks = List.copyOf(checks);
+  }
+
+  /// Returns the checks that are not copies of those of the other domain.
+  public List<Check> checksBeyond(DomainType other) {
+    List<Check> rest = new ArrayList<>(checks);
+    other.checks.forEach(check -> copyOf(check, rest).ifPresent(rest::remove));
+    return rest;
+  }
+
+  /// A copy has the same condition, and the same name unless that was taken.
+  public static Optional<Check> copyOf(Check check, List<Check> among) {
+    return among.stream()
+        .filter(it -> it.sql().equals(check.sql()))
+        .min(Comparator.comparing(it -> !it.name().equals(check.name())));
   }
 
   public SqlException nullNotAllowed() {

@@ -20,9 +20,8 @@ public record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check c
     for (TypeDescriptor type : database.types()) {
       DomainType domain = type.type().domain();
       if (domain != null) {
-        int number = 0;
-        for (DomainType.Check check : domain.checks()) {
-          long oid = SyntheticOids.of(type.id(), number++);
+        for (DomainType.Check check : type.ownChecks(database.catalog())) {
+          long oid = SyntheticOids.of(type.id(), domain.checks().indexOf(check));
           constraints.add(new DomainConstraint(oid, type, check));
         }
       }

@@ -99,21 +99,21 @@ public final class PgType extends ListedTable {
           .set("typreceive", ENUM_RECV)
           .set("typsend", ENUM_SEND);
     } else {
-      domain(row, domain);
+      domain(row, domain, descriptor.baseDomainId());
       Definition value = Definition.defaultOf(descriptor);
       row.set("typdefault", database.text(value))
           .set("typdefaultbin", value == null ? null : NodeTrees.of(value));
     }
   }
 
-  private static void domain(RowSet.Row row, DomainType domain) {
+  private static void domain(RowSet.Row row, DomainType domain, long baseDomainId) {
     row.set("typinput", DOMAIN_IN)
         .set("typoutput", base(domain, "typoutput"))
         .set("typreceive", DOMAIN_RECV)
         .set("typsend", base(domain, "typsend"))
         .set("typnotnull", domain.notNull())
-        .set("typbasetype", domain.base().catalogOid())
-        .set("typtypmod", domain.base().typmod());
+        .set("typbasetype", baseDomainId != 0 ? baseDomainId : domain.base().catalogOid())
+        .set("typtypmod", baseDomainId != 0 ? -1 : domain.base().typmod());
   }
 
   /// What the type below a domain has in this column.
