@@ -17,6 +17,7 @@ import io.massifdb.ddl.grant.Grants;
 import io.massifdb.ddl.grant.OwnerGrants;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.partition.PartitionedTables;
+import io.massifdb.ddl.policy.CheckOptions;
 import io.massifdb.ddl.role.LoginOptions;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
@@ -236,7 +237,7 @@ public final class DdlStatements {
         return SchemaChange.of(context.catalog());
       }
     }
-    return SchemaChange.of(context.catalog().with(view));
+    return CheckOptions.warned(SchemaChange.of(context.catalog().with(view)), view);
   }
 
   private static TableProperties withOptions(TableProperties view, Statement.CreateView statement) {

@@ -67,9 +67,9 @@ public final class Policies {
           properties.withSecurity(properties.security().with(each.getKey(), each.getValue()));
     }
     TableProperties.CheckOption check = set.checkOption();
-    return TableAlterations.store(
-        view.withProperties(check == null ? properties : properties.withCheckOption(check)),
-        context);
+    TableDescriptor changed =
+        view.withProperties(check == null ? properties : properties.withCheckOption(check));
+    return CheckOptions.warned(TableAlterations.store(changed, context), changed);
   }
 
   /// The table without the policy and its comment.

@@ -41,7 +41,10 @@ final class ColumnTypeChange {
   static SchemaChange change(TableDescriptor table, AlterAction.SetType set, DdlContext context) {
     SchemaChange change =
         retype(
-            table, new AlterAction.SetType(set.column(), set.type().plain(), set.using()), context);
+            table,
+            new AlterAction.SetType(set.column(), set.type().plain(), set.using()),
+            changesExpressions(table, set),
+            context);
     TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
     ColumnDescriptor column = column(changed, set.column());
     ColumnDescriptor declared = column.withDeclaredType(set.type());
@@ -51,8 +54,22 @@ final class ColumnTypeChange {
             store(changed.withColumn(column.id(), _ -> declared), context.with(change.catalog())));
   }
 
+  /** Under COLLATE "C" other characters are letters, which indexes and checks may ask for. */
+  private static boolean changesExpressions(TableDescriptor table, AlterAction.SetType set) {
+    ColumnDescriptor column = column(table, set.column());
+    return !column
+            .withDeclaredType(set.type())
+            .codePointCollation()
+            .equals(column.codePointCollation())
+        && (Each.any(table.columns(), it -> ColumnChanges.reads(it, column))
+            || Each.any(table.checks(), it -> it.columnIds().contains(column.id())));
+  }
+
   private static SchemaChange retype(
-      TableDescriptor table, AlterAction.SetType set, DdlContext context) {
+      TableDescriptor table,
+      AlterAction.SetType set,
+      boolean changesExpressions,
+      DdlContext context) {
     ColumnDescriptor column = column(table, set.column());
     if (column.isGenerated() && set.using() != null) {
       throw new SqlException(
@@ -88,10 +105,11 @@ final class ColumnTypeChange {
     if (using != null) {
       context.deparser().requireBindable(using.sql(), table);
     }
-    if (using == null && column.type().equals(set.type())) {
+    boolean keepsValues = using == null && !changesExpressions;
+    if (keepsValues && column.type().equals(set.type())) {
       return SchemaChange.of(context.catalog());
     }
-    if (using == null && readsSameBytes(column.type(), set.type())) {
+    if (keepsValues && readsSameBytes(column.type(), set.type())) {
       return store(
           byName(table, column, context).withColumn(column.id(), it -> it.withType(set.type())),
           context);

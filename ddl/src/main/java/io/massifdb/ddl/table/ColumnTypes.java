@@ -44,7 +44,10 @@ public final class ColumnTypes {
 
   /// The type keeps COLLATE "C" and its like until the column's descriptor takes it over.
   private static SqlType declared(SqlType written, DdlContext context) {
-    SqlType type = context.resolveForColumn(written);
+    return collatedAs(written, context.resolveForColumn(written), context);
+  }
+
+  static SqlType collatedAs(SqlType written, SqlType type, DdlContext context) {
     Collation stated = written.statedCollation();
     return stated != null && type.isCollatable() && !keptCollation(stated.name(), context).isEmpty()
         ? type.withCollation(stated)

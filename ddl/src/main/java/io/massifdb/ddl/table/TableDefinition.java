@@ -124,9 +124,10 @@ public final class TableDefinition {
     TableDefinition definition = new TableDefinition(context, name);
     for (int i = 0; i < columnNames.size(); i++) {
       definition.checkNewColumn(columnNames.get(i));
+      SqlType type = storable(types.get(i).plain());
       definition.columns.add(
-          ColumnDescriptor.of(
-              definition.columns.size() + 1, columnNames.get(i), storable(types.get(i)), true));
+          ColumnDescriptor.of(definition.columns.size() + 1, columnNames.get(i), type, true)
+              .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type, context)));
     }
     return SchemaChange.of(
         definition.finish(table -> {

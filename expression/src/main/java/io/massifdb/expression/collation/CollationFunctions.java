@@ -24,7 +24,7 @@ public final class CollationFunctions {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH, "collations are not supported by type " + type.displayName());
     }
-    Collation collation = type.collation();
+    Collation collation = type.statedCollation();
     return Quoting.identifier(
         collation != null ? collation.name() : kind == TypeKind.NAME ? "C" : "default");
   }

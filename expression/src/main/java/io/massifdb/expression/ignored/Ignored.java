@@ -24,6 +24,9 @@ public enum Ignored {
   XML(false, "MassifDB has no functions that produce XML."),
 
   LOCALE(true, "Text is sorted by code point and classified as in C.UTF-8."),
+  CODE_POINT_COLLATION(
+      true, "Text sorts by code point anyway, and letters beyond ASCII keep their case rules."),
+  CHECK_OPTION(true, "Only a trigger can write through this view, and its rows are not checked."),
   QUOTING(true, "Names are quoted only where they need it."),
   ENCODING(true, "Every database is encoded in UTF8."),
   TABLESPACE(true, "MassifDB has no tablespaces."),

@@ -21,6 +21,7 @@ import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.AsciiFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -160,7 +161,7 @@ public final class RexTranslator {
     ResolvedFunction resolved =
         Calls.resolve(operator.symbol(), List.of(operands.get(0).type(), element));
     return new Quantified(
-        resolved.function(),
+        AsciiFunctions.under(operator.codePointCollation(), resolved.function()),
         Calls.castKind(operands.get(0), resolved.arguments().get(0)),
         castTo(operands.get(1), SqlType.array(resolved.arguments().get(1))),
         operator.all());

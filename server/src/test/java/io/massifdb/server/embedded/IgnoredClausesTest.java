@@ -221,6 +221,22 @@ class IgnoredClausesTest {
   }
 
   @Test
+  void whatADefinitionDoesNotKeepWarns() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      for (String sql :
+          List.of(
+              "CREATE VIEW unchecked AS SELECT DISTINCT a FROM t WITH CHECK OPTION",
+              "ALTER VIEW v SET (check_option = local)",
+              "CREATE DOMAIN code AS text COLLATE \"C\"",
+              "CREATE TYPE coded AS (code text COLLATE \"POSIX\")")) {
+        assertThat(notices(connection, sql)).as(sql).containsExactly(WARNING);
+      }
+      assertThat(notices(connection, "CREATE VIEW checked AS SELECT a FROM t WITH CHECK OPTION"))
+          .isEmpty();
+    }
+  }
+
+  @Test
   void theManualListsEveryKind() throws IOException {
     String page = Files.readString(Path.of("../docs/sql/ignored.md"));
     for (Ignored kind : Ignored.values()) {

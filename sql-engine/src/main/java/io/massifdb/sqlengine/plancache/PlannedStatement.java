@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * was made for, or a later one in which all that it depends on is the same.
  *
  * @param types of the result's columns
+ * @param declaredTypes the same types as a table would declare them, with COLLATE "C"
  * @param columns names, types and origins of the result, in text format; empty when it gives no
  *     rows
  * @param pointWrite the statement as a write program, when it can be one
@@ -37,6 +38,7 @@ public record PlannedStatement(
     CatalogDependencies dependencies,
     @Nullable PointWrite pointWrite,
     List<SqlType> types,
+    List<SqlType> declaredTypes,
     Set<Long> tables,
     List<Access> accesses,
     PlainReads plainReads,
@@ -79,6 +81,7 @@ public record PlannedStatement(
         dependencies,
         pointWrite,
         types,
+        declaredTypes,
         tables,
         accesses,
         plainReads,

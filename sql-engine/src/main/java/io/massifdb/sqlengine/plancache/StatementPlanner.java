@@ -113,6 +113,7 @@ public final class StatementPlanner {
     Work.checkpoint();
     List<Column> columns = columns(bound.statement(), plan, context.catalog());
     Limits.requireResultColumns(columns.size());
+    List<SqlType> types = Each.map(columns, Column::type);
     boolean readOnly = plan.isReadOnly() && !bound.callsWritingFunction();
     return new PlannedStatement(
         plan,
@@ -122,7 +123,10 @@ public final class StatementPlanner {
         context.catalog().version(),
         dependencies,
         bound.callsWritingFunction() ? null : PointWrite.of(plan),
-        Each.map(columns, Column::type),
+        types,
+        bound.statement() instanceof BoundStatement.Select select
+            ? Each.map(select.query().columns(), Heading::declaredType)
+            : types,
         dependencies.tables(),
         bound.accesses(),
         readOnly ? PlainReads.of(plan) : PlainReads.NONE,

@@ -46,7 +46,7 @@ final class DdlDispatcher {
       case Statement.CreateTableAs create -> {
         PlannedStatement query = planned(create.query(), create.querySql(), arguments);
         executor.requireRights(query);
-        yield DdlStatements.createTableAs(create, names(query), query.types(), context);
+        yield DdlStatements.createTableAs(create, names(query), query.declaredTypes(), context);
       }
       case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
       case Statement.DefineRoutine define ->

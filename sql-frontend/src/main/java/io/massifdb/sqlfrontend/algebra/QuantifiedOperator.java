@@ -4,9 +4,15 @@ package io.massifdb.sqlfrontend.algebra;
 public final class QuantifiedOperator extends NamedOperator {
   private final String symbol;
   private final boolean all;
+  private final String codePointCollation;
 
-  public QuantifiedOperator(String symbol, boolean all) {
-    super(symbol + (all ? " ALL" : " ANY"));
+  /// @param codePointCollation "C" or its like if the operands have such a collation, else empty
+  public QuantifiedOperator(String symbol, boolean all, String codePointCollation) {
+    super(
+        symbol
+            + (all ? " ALL" : " ANY")
+            + (codePointCollation.isEmpty() ? "" : " COLLATE " + codePointCollation));
+    this.codePointCollation = codePointCollation;
     this.symbol = symbol;
     this.all = all;
   }
@@ -18,5 +24,9 @@ public final class QuantifiedOperator extends NamedOperator {
 
   public boolean all() {
     return all;
+  }
+
+  public String codePointCollation() {
+    return codePointCollation;
   }
 }

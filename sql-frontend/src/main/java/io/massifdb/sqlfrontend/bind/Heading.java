@@ -1,12 +1,26 @@
 package io.massifdb.sqlfrontend.bind;
 
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import org.jspecify.annotations.Nullable;
 
 /// A column of a result.
 ///
 /// @param origin null for what is computed
-public record Heading(String name, SqlType type, @Nullable Origin origin) {
+/// @param codePointCollation "C" or its like if the column has such a collation, else empty
+public record Heading(
+    String name, SqlType type, @Nullable Origin origin, String codePointCollation) {
+  public Heading(String name, SqlType type, @Nullable Origin origin) {
+    this(name, type, origin, "");
+  }
+
+  /// The type of a table's column that stores this one.
+  public SqlType declaredType() {
+    return codePointCollation.isEmpty()
+        ? type
+        : type.withCollation(Collation.named(codePointCollation));
+  }
+
   public Heading {
     type = type.equals(SqlType.UNKNOWN) ? SqlType.TEXT : type;
   }

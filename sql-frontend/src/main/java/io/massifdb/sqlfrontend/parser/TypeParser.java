@@ -2,6 +2,9 @@ package io.massifdb.sqlfrontend.parser;
 
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -57,12 +60,20 @@ final class TypeParser {
       do {
         String name = in.SimpleIdentifier().getSimple();
         SqlType type = TypeNames.read(in).type();
-        fields.add(
-            new RowType.Field(
-                name, in.accept(COLLATE) ? CollationParser.collated(type, in) : type));
+        fields.add(new RowType.Field(name, in.accept(COLLATE) ? collated(type) : type));
       } while (in.accept(COMMA));
     }
     return RowType.of(fields);
+  }
+
+  /// Only the columns of tables keep COLLATE "C".
+  private SqlType collated(SqlType type) throws ParseException {
+    SqlType collated = CollationParser.collated(type, in);
+    Collation stated = collated.statedCollation();
+    if (stated != null && !BuiltInCollations.listedName(stated.name()).isEmpty()) {
+      statements.ignored.add(Ignored.CODE_POINT_COLLATION.of("collation", stated.name()));
+    }
+    return collated;
   }
 
   Statement createDomain() throws ParseException {
@@ -76,7 +87,7 @@ final class TypeParser {
     List<TableConstraint.Check> checks = new ArrayList<>();
     while (!in.at(EOF)) {
       if (in.accept(COLLATE)) {
-        base = CollationParser.collated(base, in);
+        base = collated(base);
       } else if (in.accept(DEFAULT_)) {
         SqlToken first = in.peek(1);
         defaultValue = statements.defaultValue();

@@ -95,7 +95,11 @@ final class CrossRoutines {
         "(SELECT %s + 1 FROM %s)"
             .formatted(choices.any("coalesce(max(num), 0)", "count(*)"), table.name);
     String volatility = choices.any("VOLATILE", "VOLATILE", "STABLE");
-    return function("next_" + table.name, "() RETURNS bigint", volatility, query) + "()";
+    String call = function("next_" + table.name, "() RETURNS bigint", volatility, query) + "()";
+    // PostgreSQL lets a volatile function see those rows also when a stable one calls it.
+    return choices.percent(25)
+        ? function("via_" + table.name, "() RETURNS bigint", "STABLE", call) + "()"
+        : call;
   }
 
   /// Returns a call of a routine that changes the table.

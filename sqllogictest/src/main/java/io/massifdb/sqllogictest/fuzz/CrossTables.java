@@ -101,7 +101,6 @@ final class CrossTables {
                 ? Tree.option(" DEFAULT ", routines.keyOfCaller())
                 : ""));
     columns.add(Tree.word("refk int"));
-    // Under "C", PostgreSQL changes the case of ASCII letters only. This column has no others.
     columns.add(
         Tree.node(
             "",
@@ -140,7 +139,7 @@ final class CrossTables {
     return type
         + " COLLATE "
         + (choices.percent(70)
-            ? choices.any("\"en-x-icu\"", "\"sv-x-icu\"")
+            ? collation()
             : draft.once(
                 "folded",
                 "CREATE COLLATION folded (provider = icu, locale = 'und-u-ks-level2',"

@@ -31,10 +31,13 @@ public final class PatternFunctions {
     registerReplacing(registry);
   }
 
-  private static boolean like(String text, String pattern, boolean ignoreCase) {
-    return ignoreCase
-        ? LikeMatcher.matches(StringFunctions.lower(text), StringFunctions.lower(pattern))
-        : LikeMatcher.matches(text, pattern);
+  private static boolean like(@Nullable Object[] a) {
+    return LikeMatcher.matches(text(a, 0), text(a, 1));
+  }
+
+  private static boolean ilike(@Nullable Object[] a, Function.CallSite site) {
+    return LikeMatcher.matches(
+        StringFunctions.lower(text(a, 0), site), StringFunctions.lower(text(a, 1), site));
   }
 
   private static boolean bytesLike(@Nullable Object[] a) {
@@ -46,10 +49,10 @@ public final class PatternFunctions {
   private static void registerOperators(FunctionRegistry registry) {
     for (String type : List.of("text", "bpchar", "name")) {
       String signature = "(" + type + ",text) bool";
-      registry.strict("~~" + signature, (a, _) -> like(text(a, 0), text(a, 1), false));
-      registry.strict("!~~" + signature, (a, _) -> !like(text(a, 0), text(a, 1), false));
-      registry.strict("~~*" + signature, (a, _) -> like(text(a, 0), text(a, 1), true));
-      registry.strict("!~~*" + signature, (a, _) -> !like(text(a, 0), text(a, 1), true));
+      registry.strict("~~" + signature, (a, _) -> like(a));
+      registry.strict("!~~" + signature, (a, _) -> !like(a));
+      registry.strict("~~*" + signature, (a, site) -> ilike(a, site));
+      registry.strict("!~~*" + signature, (a, site) -> !ilike(a, site));
       registry.strict("~" + signature, (a, site) -> find(text(a, 0), text(a, 1), "", site));
       registry.strict("!~" + signature, (a, site) -> !find(text(a, 0), text(a, 1), "", site));
       registry.strict("~*" + signature, (a, site) -> find(text(a, 0), text(a, 1), "i", site));
@@ -57,14 +60,14 @@ public final class PatternFunctions {
     }
     registry.strict("~~(bytea,bytea) bool", (a, _) -> bytesLike(a));
     registry.strict("!~~(bytea,bytea) bool", (a, _) -> !bytesLike(a));
-    registry.strict("like(text,text) bool", (a, _) -> like(text(a, 0), text(a, 1), false));
+    registry.strict("like(text,text) bool", (a, _) -> like(a));
     registry.strict(
         "like_escape(text,text) text", (a, _) -> LikeMatcher.withEscape(text(a, 0), text(a, 1)));
   }
 
   private static boolean find(
       String text, String expression, String options, Function.CallSite site) {
-    return new RegexSearch(text, expression, options, site.context()).exists();
+    return new RegexSearch(text, expression, options, site).exists();
   }
 
   private static void registerSimilar(FunctionRegistry registry) {
@@ -80,7 +83,7 @@ public final class PatternFunctions {
 
   /// The first two arguments are text and expression.
   private static RegexSearch search(@Nullable Object[] a, String options, Function.CallSite site) {
-    return new RegexSearch(text(a, 0), text(a, 1), options, site.context());
+    return new RegexSearch(text(a, 0), text(a, 1), options, site);
   }
 
   private static String options(@Nullable Object[] a, int index) {
@@ -118,7 +121,7 @@ public final class PatternFunctions {
         "substring(text,text,text) text",
         (a, site) -> {
           String expression = SimilarPattern.translateParts(text(a, 1), text(a, 2));
-          MatchResult match = new RegexSearch(text(a, 0), expression, "", site.context()).next();
+          MatchResult match = new RegexSearch(text(a, 0), expression, "", site).next();
           return match == null ? null : match.group(1);
         });
     registry.strict(
@@ -212,7 +215,7 @@ public final class PatternFunctions {
 
   private static List<String> split(
       String text, String expression, String options, Function.CallSite site) {
-    RegexSearch search = new RegexSearch(text, expression, options, site.context());
+    RegexSearch search = new RegexSearch(text, expression, options, site);
     List<String> parts = new ArrayList<>();
     int from = 0;
     for (MatchResult match = search.next(); match != null; match = search.next()) {

@@ -1,6 +1,8 @@
 package io.massifdb.expression.function.regex;
 
+import io.massifdb.expression.collation.AsciiFunctions;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.Function;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -11,16 +13,31 @@ import org.jspecify.annotations.Nullable;
 public final class RegexSearch {
   private final SearchedText text;
   private final Matcher matcher;
-  private final @Nullable MatchExtent extent;
+  private final @Nullable PreferredMatch preferred;
+  private final boolean refersBack;
   private int from;
 
   /// @param options letters of the third argument of the regexp functions
   public RegexSearch(String text, String expression, String options, EvaluationContext context) {
-    RegularExpressions.Compiled compiled = RegularExpressions.compile(expression, options);
+    this(text, RegularExpressions.compile(expression, options, false), context);
+  }
+
+  /// Takes the classes of characters from the collation of the call.
+  RegexSearch(String text, String expression, String options, Function.CallSite site) {
+    this(
+        text,
+        RegularExpressions.compile(expression, options, AsciiFunctions.isAscii(site)),
+        site.context());
+  }
+
+  private RegexSearch(
+      String text, RegularExpressions.Compiled compiled, EvaluationContext context) {
     this.text = new SearchedText(text, context);
     this.matcher = compiled.pattern().matcher(this.text);
     this.matcher.useTransparentBounds(true).useAnchoringBounds(false);
-    this.extent = compiled.extent();
+    this.refersBack = compiled.refersBack();
+    RegexNode structure = compiled.structure();
+    this.preferred = structure == null ? null : new PreferredMatch(structure, matcher, this.text);
   }
 
   /// @param start where to look for the first match; -1 for behind the end
@@ -31,26 +48,28 @@ public final class RegexSearch {
 
   /// Whether there is one, for who does not ask how long it is.
   public boolean exists() {
+    return refersBack ? next() != null : findStart();
+  }
+
+  private boolean findStart() {
     return from <= text.length() && matcher.find(from);
   }
 
   /// Null after the last.
   @Nullable MatchResult next() {
-    if (!exists()) {
-      return null;
+    while (findStart()) {
+      int start = matcher.start();
+      MatchResult match = preferred == null ? matcher.toMatchResult() : preferred.at(start);
+      if (match != null && match.end() > start) {
+        from = match.end();
+      } else {
+        from = start < text.length() ? Character.offsetByCodePoints(text, start, 1) : start + 1;
+      }
+      if (match != null) {
+        return match;
+      }
     }
-    int start = matcher.start();
-    int end = extent == null ? matcher.end() : extent.end(text, start);
-    if (end != matcher.end() && !matcher.region(start, end).matches()) {
-      throw new AssertionError(
-          "no match of " + matcher.pattern() + " from " + start + " to " + end);
-    }
-    boolean empty = end == start;
-    from =
-        empty && end < text.length()
-            ? Character.offsetByCodePoints(text, end, 1)
-            : empty ? end + 1 : end;
-    return matcher.toMatchResult();
+    return null;
   }
 
   Stream<MatchResult> all() {

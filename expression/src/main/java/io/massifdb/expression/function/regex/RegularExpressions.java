@@ -5,15 +5,21 @@ import io.massifdb.expression.SqlState;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Translates PostgreSQL's advanced regular expressions to java.util.regex. Bracket expressions are
 /// rewritten, since Java gives `[`, `&&` and a backslash inside of them other meanings; word
-/// boundaries have other letters. Where a match ends, [MatchExtent] says.
+/// boundaries have other letters. [PreferredMatch] says where a match and its groups end.
 public final class RegularExpressions {
-  /// @param extent null where Java's first match is PostgreSQL's too
-  public record Compiled(
-      String source, String options, Pattern pattern, @Nullable MatchExtent extent) {}
+  /// @param structure null where Java's first match is PostgreSQL's too
+  record Compiled(
+      String source,
+      String options,
+      boolean ascii,
+      Pattern pattern,
+      @Nullable RegexNode structure,
+      boolean refersBack) {}
 
   /// By hash, the last one wins: most expressions are asked for with every row.
   private static final AtomicReferenceArray<Compiled> RECENT = new AtomicReferenceArray<>(256);
@@ -25,36 +31,61 @@ public final class RegularExpressions {
 
   private final String source;
   private final boolean byLines;
+  private final boolean dotTakesNewline;
+  private final boolean expanded;
+  private final boolean ascii;
   private final StringBuilder out = new StringBuilder();
   private int at;
 
-  private RegularExpressions(String source, boolean byLines) {
-    this.byLines = byLines;
+  /// The depth of parentheses within the outermost look-around; 0 outside of one.
+  private int lookAround;
+
+  private RegularExpressions(String source, int flags, boolean expanded) {
     this.source = source;
+    this.byLines = (flags & Pattern.MULTILINE) != 0;
+    this.dotTakesNewline = (flags & Pattern.DOTALL) != 0;
+    this.expanded = expanded;
+    this.ascii = (flags & Pattern.UNICODE_CHARACTER_CLASS) == 0;
   }
 
-  /// The pattern of an expression; 2201B when it is malformed.
+  /// Fails with 2201B if the expression is malformed.
   ///
   /// @param options letters of the third argument of the regexp functions
-  public static Compiled compile(String source, String options) {
+  public static void check(String source, String options) {
+    compile(source, options, false);
+  }
+
+  /// @param ascii whether only ASCII has letters, digits and spaces
+  static Compiled compile(String source, String options, boolean ascii) {
     int slot = Math.floorMod(source.hashCode() + options.hashCode(), RECENT.length());
     Compiled known = RECENT.get(slot);
-    if (known != null && known.source().equals(source) && known.options().equals(options)) {
+    if (known != null
+        && known.source().equals(source)
+        && known.options().equals(options)
+        && known.ascii() == ascii) {
       return known;
     }
-    Pattern pattern = compileAnew(source, options);
-    Compiled compiled = new Compiled(source, options, pattern, MatchExtent.of(pattern));
+    Pattern pattern = compileAnew(source, options, ascii);
+    RegexNode structure = RegexParser.parse(pattern);
+    Compiled compiled =
+        new Compiled(
+            source,
+            options,
+            ascii,
+            pattern,
+            structure,
+            structure != null && structure.refersBack());
     if (source.length() <= RECENT_LENGTH_MAX) {
       RECENT.set(slot, compiled);
     }
     return compiled;
   }
 
-  private static Pattern compileAnew(String source, String options) {
+  private static Pattern compileAnew(String source, String options, boolean ascii) {
     if (source.length() > LENGTH_MAX) {
       throw invalid("regular expression is too complex");
     }
-    int flags = Pattern.DOTALL | Pattern.UNIX_LINES | Pattern.UNICODE_CHARACTER_CLASS;
+    int flags = Pattern.DOTALL | Pattern.UNIX_LINES | (ascii ? 0 : Pattern.UNICODE_CHARACTER_CLASS);
     String expression = source;
     String letters = options;
     if (expression.startsWith("***=")) {
@@ -72,7 +103,7 @@ public final class RegularExpressions {
     boolean expanded = false;
     for (int i = 0; i < letters.length(); i++) {
       switch (letters.charAt(i)) {
-        case 'i' -> flags |= Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE;
+        case 'i' -> flags |= Pattern.CASE_INSENSITIVE | (ascii ? 0 : Pattern.UNICODE_CASE);
         case 'c' -> flags &= ~Pattern.CASE_INSENSITIVE;
         case 'n', 'm' -> flags = (flags | Pattern.MULTILINE) & ~Pattern.DOTALL;
         case 'p' -> flags &= ~Pattern.DOTALL;
@@ -93,9 +124,7 @@ public final class RegularExpressions {
             ? pattern(Pattern.quote(expression), flags)
             : Pattern.compile(expression, flags | Pattern.LITERAL);
       }
-      String translated =
-          new RegularExpressions(expression, (flags & Pattern.MULTILINE) != 0).translate();
-      return pattern(translated, expanded ? flags | Pattern.COMMENTS : flags);
+      return pattern(new RegularExpressions(expression, flags, expanded).translate(), flags);
     } catch (PatternSyntaxException exception) {
       throw invalid(exception.getDescription());
     }
@@ -116,8 +145,18 @@ public final class RegularExpressions {
   private String translate() {
     while (at < source.length()) {
       char c = source.charAt(at++);
+      if (expanded && (c == '#' || Character.isWhitespace(c))) {
+        int lineEnd = c == '#' ? source.indexOf('\n', at) : at;
+        at = lineEnd < 0 ? source.length() : lineEnd;
+        continue;
+      }
       switch (c) {
         case '[' -> bracket();
+        case '(' -> parenthesis();
+        case ')' -> {
+          lookAround = Math.max(0, lookAround - 1);
+          out.append(c);
+        }
         // Java's matches before a last line break, too.
         case '$' -> out.append(byLines ? "$" : "\\z");
         // Java's does not match at the end of the text.
@@ -131,6 +170,16 @@ public final class RegularExpressions {
       }
     }
     return out.toString();
+  }
+
+  /// Parentheses within a look-around capture nothing.
+  private void parenthesis() {
+    boolean plain = !source.startsWith("?", at);
+    out.append(plain && lookAround > 0 ? "(?:" : "(");
+    if (lookAround > 0
+        || Stream.of("?=", "?!", "?<=", "?<!").anyMatch(it -> source.startsWith(it, at))) {
+      lookAround++;
+    }
   }
 
   private void escape() {
@@ -172,11 +221,9 @@ public final class RegularExpressions {
       at += 6;
       return;
     }
-    out.append('[');
-    if (at < source.length() && source.charAt(at) == '^') {
-      out.append('^');
-      at++;
-    }
+    boolean negated = source.startsWith("^", at);
+    at += negated ? 1 : 0;
+    out.append(negated ? "[^" : "[");
     boolean first = true;
     while (true) {
       if (at >= source.length()) {
@@ -184,7 +231,7 @@ public final class RegularExpressions {
       }
       char c = source.charAt(at++);
       if (c == ']' && !first) {
-        out.append(']');
+        out.append(negated && !dotTakesNewline ? "[\\n]]" : "]");
         return;
       }
       first = false;
@@ -214,15 +261,15 @@ public final class RegularExpressions {
     }
   }
 
-  private static String characterClass(String name) {
+  private String characterClass(String name) {
     return switch (name) {
-      case "alpha" -> "\\p{IsAlphabetic}";
+      case "alpha" -> "\\p{Alpha}";
       case "digit" -> "0-9";
-      case "alnum" -> "\\p{IsAlphabetic}0-9";
-      case "upper" -> "\\p{Lu}";
-      case "lower" -> "\\p{Ll}";
+      case "alnum" -> "\\p{Alpha}0-9";
+      case "upper" -> ascii ? "A-Z" : "\\p{Lu}";
+      case "lower" -> ascii ? "a-z" : "\\p{Ll}";
       case "space" -> "\\s";
-      case "punct" -> "\\p{P}\\p{S}";
+      case "punct" -> ascii ? "\\p{Punct}" : "\\p{P}\\p{S}";
       case "blank" -> " \\t";
       case "cntrl" -> "\\p{Cntrl}";
       case "graph" -> "\\p{Graph}";

@@ -29,9 +29,8 @@ final class SimilarPattern {
           new SqlState("2200C"),
           "SQL regular expression may not contain more than two escape-double-quote separators");
     }
-    return "^(?:%s)(%s)(?:%s)$"
-        .formatted(
-            parts.get(0).replace(".*", ".*?"), parts.get(1), parts.size() > 2 ? parts.get(2) : "");
+    return "^(?:%s){1,1}?(%s){1,1}(?:%s)$"
+        .formatted(parts.get(0), parts.get(1), parts.size() > 2 ? parts.get(2) : "");
   }
 
   /// Translates the pattern, and splits it at each escaped double quote.

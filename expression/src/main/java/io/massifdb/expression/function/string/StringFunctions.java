@@ -6,6 +6,7 @@ import static io.massifdb.expression.function.Arguments.value;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.AsciiFunctions;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.Function;
@@ -25,13 +26,14 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.BiFunction;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Functions on text. Positions and lengths count code points.
 public final class StringFunctions {
   private static final long LENGTH_MAX = 1 << 28;
+
+  private static final int ASCII_END = 0x80;
 
   private StringFunctions() {}
 
@@ -263,15 +265,7 @@ public final class StringFunctions {
     return part(points, start, end);
   }
 
-  /// One character for one, as C.UTF-8 does: ß stays ß.
-  private static Function.Scalar byCollation(
-      BiFunction<Collation, String, String> mapping, Function.Scalar otherwise) {
-    return (a, site) -> {
-      Collation collation = site.arguments().getFirst().collation();
-      return collation == null ? otherwise.call(a, site) : mapping.apply(collation, text(a, 0));
-    };
-  }
-
+  /// Maps one character to one, as C.UTF-8 does: ß stays ß.
   private static String mapCase(String text, IntUnaryOperator mapping) {
     StringBuilder out = new StringBuilder(text.length());
     for (int at = 0, count = 0; at < text.length(); count++) {
@@ -287,29 +281,50 @@ public final class StringFunctions {
     return mapCase(text, Character::toLowerCase);
   }
 
+  /// Folds case by the collation of a call.
+  public static String lower(String text, Function.CallSite site) {
+    Collation collation = site.arguments().getFirst().collation();
+    return collation != null
+        ? collation.lower(text)
+        : mapCase(text, forLetters(Character::toLowerCase, site));
+  }
+
+  private static String upper(String text, Function.CallSite site) {
+    Collation collation = site.arguments().getFirst().collation();
+    return collation != null
+        ? collation.upper(text)
+        : mapCase(text, forLetters(Character::toUpperCase, site));
+  }
+
+  private static IntUnaryOperator forLetters(IntUnaryOperator mapping, Function.CallSite site) {
+    return AsciiFunctions.isAscii(site)
+        ? point -> point < ASCII_END ? mapping.applyAsInt(point) : point
+        : mapping;
+  }
+
+  private static String initcap(String text, Function.CallSite site) {
+    Collation collation = site.arguments().getFirst().collation();
+    if (collation != null) {
+      return collation.title(text);
+    }
+    boolean ascii = AsciiFunctions.isAscii(site);
+    StringBuilder out = new StringBuilder();
+    boolean inWord = false;
+    LongLoop loop = new LongLoop();
+    for (int point : points(text)) {
+      loop.turn();
+      boolean known = !ascii || point < ASCII_END;
+      int mapped = inWord ? Character.toLowerCase(point) : Character.toUpperCase(point);
+      out.appendCodePoint(known ? mapped : point);
+      inWord = known && Character.isLetterOrDigit(point);
+    }
+    return out.toString();
+  }
+
   private static void registerCase(FunctionRegistry registry) {
-    registry.strict(
-        "upper(text) text",
-        byCollation(Collation::upper, (a, _) -> mapCase(text(a, 0), Character::toUpperCase)));
-    registry.strict("lower(text) text", byCollation(Collation::lower, (a, _) -> lower(text(a, 0))));
-    registry.strict(
-        "initcap(text) text",
-        (a, site) -> {
-          Collation collation = site.arguments().getFirst().collation();
-          if (collation != null) {
-            return collation.title(text(a, 0));
-          }
-          StringBuilder out = new StringBuilder();
-          boolean inWord = false;
-          LongLoop loop = new LongLoop();
-          for (int point : points(text(a, 0))) {
-            loop.turn();
-            out.appendCodePoint(
-                inWord ? Character.toLowerCase(point) : Character.toUpperCase(point));
-            inWord = Character.isLetterOrDigit(point);
-          }
-          return out.toString();
-        });
+    registry.strict("upper(text) text", (a, site) -> upper(text(a, 0), site));
+    registry.strict("lower(text) text", (a, site) -> lower(text(a, 0), site));
+    registry.strict("initcap(text) text", (a, site) -> initcap(text(a, 0), site));
   }
 
   private static void registerJoining(FunctionRegistry registry) {

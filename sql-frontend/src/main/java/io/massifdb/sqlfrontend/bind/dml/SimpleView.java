@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param access in whose name the view is changed
 /// @param checked whether new rows must satisfy its condition
-record SimpleView(
+public record SimpleView(
     TableDescriptor descriptor,
     QueryBody.Select select,
     FromItem.Table base,
@@ -52,6 +52,20 @@ record SimpleView(
       AccessLog access,
       boolean checked,
       CatalogSnapshot catalog) {
+    QueryBody.Select select = plainSelect(view, catalog);
+    if (select == null) {
+      throw notUpdatable(view, verb);
+    }
+    return new SimpleView(view, select, (FromItem.Table) select.from().getFirst(), access, checked);
+  }
+
+  /// Whether rows can be changed through the view without a trigger.
+  public static boolean isOne(TableDescriptor view, CatalogSnapshot catalog) {
+    return plainSelect(view, catalog) != null;
+  }
+
+  private static QueryBody.@Nullable Select plainSelect(
+      TableDescriptor view, CatalogSnapshot catalog) {
     QueryExpr query = Relations.definition(view);
     if (query.with() == null
         && query.limit() == null
@@ -59,10 +73,10 @@ record SimpleView(
         && query.body() instanceof QueryBody.Select select
         && isPlain(select, catalog)
         && select.from().size() == 1
-        && select.from().getFirst() instanceof FromItem.Table base) {
-      return new SimpleView(view, select, base, access, checked);
+        && select.from().getFirst() instanceof FromItem.Table) {
+      return select;
     }
-    throw notUpdatable(view, verb);
+    return null;
   }
 
   static SqlException notUpdatable(TableDescriptor view, String verb) {

@@ -181,13 +181,13 @@ public final class ColumnNames {
     return new Value(orNull(row.rex(), entry, position), row.type(), null, fields);
   }
 
-  /// NULL where an outer join found no row of the entry. Without a marker, such a row cannot be
-  /// told from one that holds nothing but NULL.
+  /// NULL where an outer join found no row of the entry. A system table needs no marker, because
+  /// none has a row of nothing but NULL.
   private RexNode orNull(RexNode value, RangeEntry entry, int position) {
-    Column marker = entry.marker();
     if (entry.columns().isEmpty() || !entry.columns().getFirst().isPadded()) {
       return value;
     }
+    Column marker = entry.marker() != null ? entry.marker() : entry.columns().getFirst().marker();
     List<RexNode> missing = new ArrayList<>();
     for (Column column : marker == null ? entry.columns() : List.of(marker)) {
       missing.add(binding.test(SqlStdOperatorTable.IS_NULL, column.read(position)));

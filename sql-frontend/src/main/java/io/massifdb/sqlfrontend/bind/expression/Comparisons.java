@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.AsciiFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -62,8 +64,10 @@ public final class Comparisons {
     // Calcite would take the equality of areas for that of values.
     SqlOperator known =
         resolved.arguments().getFirst().kind().isUnordered() ? null : Operators.binary(name);
+    Function function =
+        AsciiFunctions.under(binding.codePointCollations().of(values), resolved.function());
     return known == null
-        ? binding.call(resolved.result(), true, new ResolvedOperator(resolved.function()), operands)
+        ? binding.call(resolved.result(), true, new ResolvedOperator(function), operands)
         : binding.call(resolved.result(), known, operands);
   }
 
@@ -183,7 +187,10 @@ public final class Comparisons {
     return binding.call(
         SqlType.BOOLEAN,
         true,
-        new QuantifiedOperator(symbol, all),
+        new QuantifiedOperator(
+            symbol,
+            all,
+            isComparison(symbol) ? "" : binding.codePointCollations().of(List.of(left, array))),
         new Coercion(binding).implicit(List.of(left, array), types));
   }
 

@@ -41,6 +41,7 @@ public final class ExpressionBinder {
     Work.checkpoint();
     Collation outer = collations.enter();
     Value value = collations.leave(meaning(expression).from(expression), outer);
+    binding().codePointCollations().derive(expression, value);
     binding().resolutions().noteType(expression, value.type());
     return value;
   }

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.AsciiFunctions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.Function;
@@ -115,10 +116,14 @@ final class FunctionCalls {
       binding.noteRoutine();
     }
     List<RexNode> operands = expressions.coercion().implicit(arguments, resolved.arguments());
-    return resolved.function().kind() == Function.Kind.SET_RETURNING
-        ? set(resolved, operands, call.position())
-        : binding.call(
-            resolved.result(), true, new ResolvedOperator(resolved.function()), operands);
+    Function function =
+        AsciiFunctions.under(binding.codePointCollations().of(arguments), resolved.function());
+    return function.kind() == Function.Kind.SET_RETURNING
+        ? set(
+            new ResolvedFunction(function, resolved.arguments(), resolved.result()),
+            operands,
+            call.position())
+        : binding.call(resolved.result(), true, new ResolvedOperator(function), operands);
   }
 
   private static boolean isAggregate(String name) {

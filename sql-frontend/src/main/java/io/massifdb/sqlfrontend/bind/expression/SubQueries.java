@@ -47,6 +47,7 @@ final class SubQueries {
       throw Errors.at(
           query.position(), SqlState.SYNTAX_ERROR, "subquery must return only one column");
     }
+    binding.codePointCollations().note(query, rows.columns().getFirst().codePointCollation());
     return query.kind() == Expr.SubQuery.Kind.ARRAY
         ? RexSubQuery.array(rows.rows())
         : RexSubQuery.scalar(rows.rows());

@@ -186,7 +186,8 @@ public final class Ctes {
     List<Heading> headings = new ArrayList<>(query.columns());
     for (int i = 0; i < cte.columns().size(); i++) {
       Heading old = headings.get(i);
-      headings.set(i, new Heading(cte.columns().get(i), old.type(), old.origin()));
+      headings.set(
+          i, new Heading(cte.columns().get(i), old.type(), old.origin(), old.codePointCollation()));
     }
     return new BoundQuery(query.rows(), headings);
   }

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -36,9 +37,11 @@ public final class Joins {
     this.before = before;
   }
 
-  Source bind(FromItem.Join join, Source left, Source right) {
-    Namespace both = left.names().plus(right.names());
+  Source bind(FromItem.Join join, Source leftItem, Source rightItem) {
     JoinRelType type = JoinRelType.valueOf(join.kind().name());
+    Source left = type.generatesNullsOnLeft() ? marked(leftItem) : leftItem;
+    Source right = type.generatesNullsOnRight() ? marked(rightItem) : rightItem;
+    Namespace both = left.names().plus(right.names());
     if (join.natural() || !join.using().isEmpty()) {
       UsingColumns using = new UsingColumns(join, left.names(), right.names(), binding);
       Rows rows = rows(left.rows(), right.rows(), using.condition(), type);
@@ -47,6 +50,19 @@ public final class Joins {
     Expr on = join.on();
     RexNode condition = on == null ? binding.rex().makeLiteral(true) : condition(on, both);
     return new Source(rows(left.rows(), right.rows(), condition, type), both);
+  }
+
+  /// A whole row is NULL where an outer join finds none. If an entry's own columns cannot tell that
+  /// from a row of NULLs, its side gets a column that can. Plans drop that column unless it is
+  /// read.
+  private Source marked(Source side) {
+    if (Each.all(side.names().entries(), it -> it.marker() != null || isSystemTable(it))) {
+      return side;
+    }
+    RexNode present = binding.rex().makeLiteral(true);
+    Column marker = scope.column(Column.Kind.PLAIN, "present", present.getType());
+    side.rows().columns().forEach(it -> it.mark(marker));
+    return new Source(side.rows().extend(Map.of(marker, present)), side.names());
   }
 
   /// PostgreSQL's ON sees the two sides alone. Released versions also let it see earlier items of
@@ -111,5 +127,9 @@ public final class Joins {
       }
       default -> left.join(right, binding.rex().makeLiteral(true), type).filter(condition);
     };
+  }
+
+  private static boolean isSystemTable(RangeEntry entry) {
+    return entry.relation() != null && entry.table() == null;
   }
 }

@@ -6,6 +6,7 @@ import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.Heading;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
+import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -24,7 +25,9 @@ public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
     Rows rows = scope.rows(query.rows());
     List<Output> outputs = new ArrayList<>();
     for (Heading heading : query.columns()) {
-      Value value = Value.of(rows.columns().get(outputs.size()).read());
+      Column column = rows.columns().get(outputs.size());
+      column.collate(heading.codePointCollation());
+      Value value = Value.of(column.read());
       outputs.add(new Output(heading.name(), value, heading.origin()));
     }
     return new OpenQuery(scope, rows, outputs);
@@ -48,7 +51,11 @@ public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
     List<Heading> headings = new ArrayList<>(outputs.size());
     for (Output output : outputs) {
       SqlType type = TypeFactory.sqlType(values.get(headings.size()).getType());
-      headings.add(new Heading(output.name(), type, output.origin()));
+      String collation =
+          type.isCollatable() && type.collation() == null
+              ? scope.binding().codePointCollations().of(List.of(output.value()))
+              : "";
+      headings.add(new Heading(output.name(), type, output.origin(), collation));
     }
     boolean projected =
         !(rows.node() instanceof TableScan)

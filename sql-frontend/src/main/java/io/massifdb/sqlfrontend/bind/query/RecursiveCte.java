@@ -136,6 +136,9 @@ final class RecursiveCte {
     BoundQuery next = extras.ofStep(SetOperations.converted(step, start.types()), start.names());
     RelNode rows = LogicalRepeatUnion.create(start.rows(), next.rows(), union.all(), working);
     return new BoundQuery(
-        rows, start.columns().stream().map(it -> new Heading(it.name(), it.type(), null)).toList());
+        rows,
+        start.columns().stream()
+            .map(it -> new Heading(it.name(), it.type(), null, it.codePointCollation()))
+            .toList());
   }
 }

@@ -80,7 +80,10 @@ public final class Relations {
       // Any column's UPDATE is enough to lock a row.
       scope.access().note(table, "update", Access.ANY_COLUMN);
     }
-    Rows rows = scope.rows(table.isView() ? view(table, lock) : scan(table, found.schema(), lock));
+    Rows rows =
+        table.isView()
+            ? OpenQuery.of(scope, view(table, lock)).rows()
+            : scope.rows(scan(table, found.schema(), lock));
     rows = visible(table, found.schema(), rows, lock != null);
     if (item.only() && table.isPartitioned()) {
       rows = rows.filter(binding.rex().makeLiteral(false));
@@ -157,23 +160,23 @@ public final class Relations {
 
   /// The rows of a view, for a reader in this scope.
   public static RelNode rowsOf(TableDescriptor view, Scope scope) {
-    return new Relations(scope).view(view, null);
+    return new Relations(scope).view(view, null).rows();
   }
 
-  private RelNode view(TableDescriptor view, @Nullable RowLock lock) {
+  private BoundQuery view(TableDescriptor view, @Nullable RowLock lock) {
     Scope inside = Scope.root(binding, scope.access().through(TablePolicies.today(view, binding)));
     RowLocks locks = new RowLocks(lock, List.of());
     Supplier<BoundQuery> query =
         () -> QueryBinder.bind(definition(view), inside, locks, Ctes.Steps.NONE).finish();
     if (lock != null) {
-      return query.get().rows();
+      return query.get();
     }
     NamedQuery reused = binding.views().get(view.id());
     if (reused == null) {
       reused = ReusedQuery.ofView(view.name(), query, binding);
       binding.views().put(view.id(), reused);
     }
-    return reused.read(0).rows();
+    return reused.read(0);
   }
 
   public static QueryExpr definition(TableDescriptor view) {

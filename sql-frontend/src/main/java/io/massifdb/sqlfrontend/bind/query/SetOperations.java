@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.Heading;
@@ -47,7 +48,15 @@ final class SetOperations {
         };
     List<Heading> headings = new ArrayList<>();
     for (String name : operands.getFirst().names()) {
-      headings.add(new Heading(name, types.get(headings.size()), null));
+      int place = headings.size();
+      String collation =
+          operands
+              .getFirst()
+              .scope()
+              .binding()
+              .codePointCollations()
+              .of(Each.map(operands, it -> it.outputs().get(place).value()));
+      headings.add(new Heading(name, types.get(place), null, collation));
     }
     return new BoundQuery(node, headings);
   }

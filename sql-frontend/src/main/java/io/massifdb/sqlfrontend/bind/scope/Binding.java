@@ -29,6 +29,7 @@ public final class Binding {
   private final Map<Long, NamedQuery> views = new HashMap<>();
   private final Set<Long> openPolicies = new HashSet<>();
   private final RoutineUses routines = new RoutineUses();
+  private final CodePointCollations codePointCollations = new CodePointCollations();
   private boolean callsWritingFunction;
   private boolean lenient;
   private @Nullable QueryLevel statement;
@@ -63,6 +64,10 @@ public final class Binding {
 
   public Resolutions resolutions() {
     return resolutions;
+  }
+
+  public CodePointCollations codePointCollations() {
+    return codePointCollations;
   }
 
   public Parameters parameters() {

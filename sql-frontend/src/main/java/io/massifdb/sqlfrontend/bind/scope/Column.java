@@ -25,6 +25,8 @@ public final class Column {
   private String name;
   private RelDataType type;
   private boolean padded;
+  private @Nullable Column marker;
+  private String codePointCollation = "";
 
   Column(Binding binding, int depth, Kind kind, String name, RelDataType type) {
     this.binding = binding;
@@ -60,6 +62,25 @@ public final class Column {
   /// Whether an outer join gives NULL for it where it finds no row.
   public boolean isPadded() {
     return padded;
+  }
+
+  /// Returns the marker that the innermost outer join added to this column's side, if any.
+  public @Nullable Column marker() {
+    return marker;
+  }
+
+  /// @param added a column that is NULL only where the next outer join finds no row of this side
+  public void mark(Column added) {
+    marker = marker == null && !padded ? added : marker;
+  }
+
+  /// See [CodePointCollations].
+  public String codePointCollation() {
+    return codePointCollation;
+  }
+
+  public void collate(String collation) {
+    codePointCollation = collation.isEmpty() ? codePointCollation : collation;
   }
 
   /// From now on it is on the nullable side of an outer join.

@@ -64,6 +64,7 @@ public record RangeEntry(
     for (int i = 0; i < descriptors.size(); i++) {
       ColumnDescriptor descriptor = descriptors.get(i);
       Column column = columns.get(i);
+      column.collate(descriptor.codePointCollation());
       if (!descriptor.hidden()) {
         attributes.add(
             new Attribute(
@@ -86,6 +87,7 @@ public record RangeEntry(
     List<Attribute> attributes = new ArrayList<>(headings.size());
     for (Heading heading : headings) {
       Column column = columns.get(attributes.size());
+      column.collate(heading.codePointCollation());
       attributes.add(new Attribute(heading.name(), item, heading.origin(), true, column::read));
     }
     return of(name, item, attributes, columns, null);
