@@ -74,3 +74,33 @@ insert into guarded (name) values ('too long');
 insert into guarded (name) values ('Ab') returning *, upper(name), name <> 'x', name like 'A%';
 select * from shouted;
 reset search_path;
+
+-- section: no construct passes over a user's operator
+create type grade as enum ('low', 'high');
+create table graded (g grade check (g in ('low', 'high')));
+create view lows as select g from graded where g in ('low');
+create function always(grade, grade) returns bool language sql immutable return true;
+create operator = (leftarg = grade, rightarg = grade, function = always);
+create operator >= (leftarg = grade, rightarg = grade, function = always);
+insert into graded values ('high');
+select count(*) from lows;
+select count(*) from graded where g = 'low';
+-- differs: refused, because only a symbol between two values calls a user's operator
+select count(*) from graded where g in ('low', 'low');
+-- differs: refused likewise
+select count(*) from graded where g = any ('{low}');
+-- differs: refused likewise
+select count(*) from graded where g in (select 'low'::grade);
+-- differs: refused likewise
+select g between 'high' and 'high' from graded;
+-- differs: refused likewise
+select case g when 'low' then 1 end from graded;
+-- differs: refused likewise
+select nullif(g, 'low') is null from graded;
+-- differs: refused likewise
+select g is distinct from 'low' from graded;
+select (g, 1) = ('low'::grade, 1) from graded;
+-- differs: refused likewise
+select count(*) from graded join (values ('low'::grade)) v (g) using (g);
+-- differs: refused likewise
+create view refused as select g from graded where g in ('low', 'high');

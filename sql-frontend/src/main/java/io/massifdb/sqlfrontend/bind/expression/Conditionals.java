@@ -40,6 +40,9 @@ final class Conditionals {
     List<Value> results = new ArrayList<>();
     for (Expr.When branch : choice.branches()) {
       Value test = expressions.bind(branch.test());
+      if (operand != null) {
+        OperatorCalls.requireBuiltIn("CASE", "=", operand, test, expressions.scope());
+      }
       tests.add(
           operand == null
               ? coercion.condition(test, "CASE/WHEN")
@@ -71,6 +74,7 @@ final class Conditionals {
 
   /// NULLIF compares its operands by `=` and has the type that this takes on the left.
   RexNode nullIf(List<Value> values, int position) {
+    OperatorCalls.requireBuiltIn("NULLIF", "=", Value.types(values), expressions.scope());
     List<SqlType> compared = Comparisons.resolve("=", Value.types(values), position).arguments();
     Function function = Comparisons.resolve("nullif", compared, position).function();
     return binding.call(

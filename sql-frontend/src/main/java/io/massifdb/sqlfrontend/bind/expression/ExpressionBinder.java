@@ -137,6 +137,14 @@ public final class ExpressionBinder {
     if (defined != null) {
       return Value.of(defined);
     }
+    if (Comparisons.isConstructor(operands.getFirst())) {
+      OperatorCalls.requireBuiltIn(
+          "a comparison of rows",
+          operator.symbol(),
+          operands.getFirst(),
+          operands.getLast(),
+          scope);
+    }
     Comparisons builtIn = new Comparisons(binding());
     return Value.of(
         left == null

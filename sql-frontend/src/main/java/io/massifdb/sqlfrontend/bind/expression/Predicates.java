@@ -59,11 +59,10 @@ final class Predicates {
   }
 
   RexNode distinct(Expr.IsDistinct test) {
-    return operators.distinct(
-        expressions.bind(test.left()),
-        expressions.bind(test.right()),
-        test.negated(),
-        test.position());
+    Value left = expressions.bind(test.left());
+    Value right = expressions.bind(test.right());
+    OperatorCalls.requireBuiltIn("IS DISTINCT FROM", "=", left, right, expressions.scope());
+    return operators.distinct(left, right, test.negated(), test.position());
   }
 
   RexNode between(Expr.Between between) {
@@ -74,6 +73,10 @@ final class Predicates {
     value = shared.of(value, 2 * uses);
     Value lower = shared.of(expressions.bind(between.lower()), uses);
     Value upper = shared.of(expressions.bind(between.upper()), uses);
+    OperatorCalls.requireBuiltIn(
+        "BETWEEN", between.negated() ? "<" : ">=", value, lower, expressions.scope());
+    OperatorCalls.requireBuiltIn(
+        "BETWEEN", between.negated() ? ">" : "<=", value, upper, expressions.scope());
     RexNode range = range(value, lower, upper, between.position());
     if (between.symmetric()) {
       range = operators.or(List.of(range, range(value, upper, lower, between.position())));
@@ -91,6 +94,8 @@ final class Predicates {
   RexNode in(Expr.InList in) {
     List<Value> all = new ArrayList<>(List.of(expressions.bind(in.operand())));
     all.addAll(expressions.bind(in.values()));
+    OperatorCalls.requireBuiltIn(
+        "IN", in.negated() ? "<>" : "=", all.getFirst(), all.getLast(), expressions.scope());
     SqlType common =
         Comparisons.isConstructor(all.getFirst()) ? null : CommonType.of(Value.types(all));
     if (common != null && !common.kind().isUnordered()) {
@@ -110,11 +115,11 @@ final class Predicates {
   }
 
   RexNode quantified(Expr.QuantifiedArray test) {
-    return operators.quantified(
-        test.symbol(),
-        test.all(),
-        expressions.bind(test.left()),
-        expressions.bind(test.array()),
-        test.position());
+    Value left = expressions.bind(test.left());
+    Value array = expressions.bind(test.array());
+    SqlType element = array.type().isArray() ? array.type().elementWithDomain() : array.type();
+    OperatorCalls.requireBuiltIn(
+        "ANY or ALL", test.symbol(), List.of(left.type(), element), expressions.scope());
+    return operators.quantified(test.symbol(), test.all(), left, array, test.position());
   }
 }

@@ -82,6 +82,14 @@ final class SubQueries {
     Value left = expressions.bind(test.left());
     Rows rows = rows(test.query(), left, test.position());
     List<Value> sides = sides(left);
+    for (int i = 0; i < sides.size(); i++) {
+      OperatorCalls.requireBuiltIn(
+          "IN, ANY or ALL",
+          test.symbol(),
+          sides.get(i),
+          Value.of(rows.columns().get(i).read()),
+          scope);
+    }
     if (!Comparisons.isComparison(test.symbol())) {
       Value array = Value.of(RexSubQuery.array(rows.node()));
       return operators.quantified(test.symbol(), test.all(), left, array, test.position());

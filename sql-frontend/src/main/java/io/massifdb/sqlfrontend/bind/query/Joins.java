@@ -43,7 +43,7 @@ public final class Joins {
     Source right = type.generatesNullsOnRight() ? marked(rightItem) : rightItem;
     Namespace both = left.names().plus(right.names());
     if (join.natural() || !join.using().isEmpty()) {
-      UsingColumns using = new UsingColumns(join, left.names(), right.names(), binding);
+      UsingColumns using = new UsingColumns(join, left.names(), right.names(), scope);
       Rows rows = rows(left.rows(), right.rows(), using.condition(), type);
       return new Source(rows, both.withColumns(using.columns()));
     }

@@ -5,10 +5,12 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.expression.Comparisons;
+import io.massifdb.sqlfrontend.bind.expression.OperatorCalls;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.ArrayList;
@@ -26,14 +28,16 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 /// of the right one for RIGHT, and the first of both that is not NULL for FULL.
 final class UsingColumns {
   private final FromItem.Join join;
+  private final Scope scope;
   private final Binding binding;
   private final List<Resolutions.Merged> merged = new ArrayList<>();
   private final List<Attribute> others = new ArrayList<>();
   private final List<RexNode> equalities = new ArrayList<>();
 
-  UsingColumns(FromItem.Join join, Namespace left, Namespace right, Binding binding) {
+  UsingColumns(FromItem.Join join, Namespace left, Namespace right, Scope scope) {
+    this.scope = scope;
     this.join = join;
-    this.binding = binding;
+    this.binding = scope.binding();
     Set<String> names = new LinkedHashSet<>();
     for (String name : join.using()) {
       if (!names.add(name)) {
@@ -80,6 +84,7 @@ final class UsingColumns {
     Value first = Value.of(left.read(0));
     Value second = Value.of(right.read(0));
     SqlType type = Coercion.common("JOIN/USING", List.of(first, second));
+    OperatorCalls.requireBuiltIn("JOIN/USING", "=", first, second, scope);
     equalities.add(new Comparisons(binding).binary("=", first, second, 0));
     // An inner join takes the side that needs no conversion.
     boolean ofRight =

@@ -69,13 +69,23 @@ public record Scope(
   /// as written.
   public void uses(SchemaDescriptor schema) {
     Rights author = binding.context().author();
-    boolean written = binding.resolutions().areKept() ? access.owner() == null : access.isOfUser();
-    if (written) {
+    if (isOfUser()) {
       access.uses(schema.id());
       if (author != null) {
         binding.context().order().requireUsage(schema, author);
       }
     }
+  }
+
+  private boolean isOfUser() {
+    return binding.resolutions().areKept() ? access.owner() == null : access.isOfUser();
+  }
+
+  /// Whether the text is what the user has just sent, and no stored definition.
+  public boolean isNewText() {
+    return isOfUser()
+        && binding.isStatement(outermost())
+        && (!binding.resolutions().areKept() || binding.context().author() != null);
   }
 
   /// The type that a name of the parser's means.
