@@ -55,17 +55,20 @@ INSERT INTO indexed VALUES (2, 1);
 DROP TABLE indexed, flags;
 -- section: reg* constants keep their objects
 CREATE SCHEMA home;
+CREATE TYPE home.mood AS ENUM ('calm');
 CREATE TABLE home.u (id int PRIMARY KEY);
 CREATE FUNCTION home.f() RETURNS int RETURN 1;
 CREATE FUNCTION home.g(varchar, home.u) RETURNS int RETURN 1;
 SET search_path = home, public;
-CREATE TABLE public.pointers (a regproc DEFAULT 'f', b regprocedure DEFAULT 'g(varchar,u)', c regclass DEFAULT 'u_pkey', d regclass[] DEFAULT '{u,pg_class,NULL}', e regproc DEFAULT 'now', h regtype[] DEFAULT '{u,integer}');
+CREATE TABLE public.pointers (a regproc DEFAULT 'f', b regprocedure DEFAULT 'g(varchar,u)', c regclass DEFAULT 'u_pkey', d regclass[] DEFAULT '{u,pg_class,NULL}', e regproc DEFAULT 'now', h regtype[] DEFAULT '{mood,integer}');
 RESET search_path;
 CREATE FUNCTION f() RETURNS int RETURN 2;
 CREATE TABLE u (id int PRIMARY KEY);
 ALTER FUNCTION home.f RENAME TO renamed;
+ALTER TABLE home.u RENAME TO former;
+CREATE TABLE home.u (id int);
 INSERT INTO pointers DEFAULT VALUES RETURNING a::text, b::text, c::text, d::text, e::text, h::text;
-SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'pointers'::regclass ORDER BY adnum;
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'pointers'::regclass AND adnum NOT IN (4, 6) ORDER BY adnum;
 DROP FUNCTION home.renamed;
 DROP TABLE pointers, u;
 -- section: domains over domains in the catalogs
@@ -73,3 +76,34 @@ CREATE DOMAIN lower_one AS varchar(3) CHECK (VALUE > 'a');
 CREATE DOMAIN upper_one AS lower_one CHECK (VALUE < 'x');
 SELECT format_type(typbasetype, typtypmod) FROM pg_type WHERE typname = 'upper_one';
 SELECT conname FROM pg_constraint WHERE contypid = 'upper_one'::regtype;
+-- section: a new column under a domain's check
+CREATE DOMAIN present AS int CHECK (VALUE IS NOT NULL);
+CREATE DOMAIN over_present AS present CHECK (VALUE > 0);
+CREATE TABLE grows (id int);
+ALTER TABLE grows ADD early present;
+INSERT INTO grows VALUES (1, 1);
+ALTER TABLE grows ADD late present;
+ALTER TABLE grows ADD late over_present;
+ALTER TABLE grows ADD late upper_one;
+DROP TABLE grows;
+-- section: triggers before the actions of foreign keys
+CREATE TABLE top (id int PRIMARY KEY);
+CREATE TABLE middle (id int PRIMARY KEY, top int REFERENCES top ON DELETE CASCADE);
+CREATE TABLE bottom (middle int REFERENCES middle ON DELETE CASCADE);
+CREATE TABLE seen (name text, middles bigint, bottoms bigint);
+CREATE FUNCTION look() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN INSERT INTO seen SELECT TG_NAME, (SELECT count(*) FROM middle), (SELECT count(*) FROM bottom); RETURN NULL; END$$;
+CREATE TRIGGER "Archive" AFTER DELETE ON top FOR EACH ROW EXECUTE FUNCTION look();
+CREATE TRIGGER "Below" AFTER DELETE ON middle FOR EACH ROW EXECUTE FUNCTION look();
+CREATE TRIGGER "Last" AFTER DELETE ON bottom FOR EACH ROW EXECUTE FUNCTION look();
+INSERT INTO top VALUES (1);
+INSERT INTO middle VALUES (1, 1);
+INSERT INTO bottom VALUES (1);
+DELETE FROM top;
+SELECT * FROM seen ORDER BY name;
+DROP TABLE top, middle, bottom, seen;
+-- section: other flavours of regular expressions
+SELECT regexp_replace('a.b', '^a\.[^x]*$', 'X', 'b'), regexp_replace('aa+b', '(?e)(a)+\+', 'X');
+-- differs: basic expressions are refused where they mean something else
+SELECT regexp_replace('aa+b', 'a+', 'X', 'b');
+-- differs: extended expressions are refused where they mean something else
+SELECT 'a1' ~ '(?e)a\d';

@@ -71,6 +71,30 @@ UPDATE q SET v = 'moved' WHERE CURRENT OF c RETURNING *;
 FETCH c;
 DELETE FROM q WHERE CURRENT OF c RETURNING *;
 ROLLBACK;
+-- A locking cursor skips the rows that its transaction has changed.
+CREATE TABLE keyless AS SELECT g AS id FROM generate_series(1, 4) g;
+BEGIN;
+DECLARE locking CURSOR FOR SELECT * FROM t FOR UPDATE;
+DECLARE plain CURSOR FOR SELECT * FROM t WHERE id IN (SELECT id FROM keyless FOR SHARE) ORDER BY id;
+DECLARE numbered CURSOR FOR SELECT * FROM keyless FOR UPDATE;
+DECLARE parted CURSOR FOR SELECT * FROM q FOR UPDATE;
+FETCH locking;
+UPDATE t SET v = 'changed' WHERE id = 2;
+SAVEPOINT s;
+DELETE FROM t WHERE id = 3;
+ROLLBACK TO s;
+FETCH ALL locking;
+FETCH ALL plain;
+FETCH numbered;
+DELETE FROM keyless WHERE id = 2;
+UPDATE keyless SET id = 0 WHERE id = 3;
+FETCH numbered;
+UPDATE keyless SET id = 9 WHERE CURRENT OF numbered RETURNING *;
+UPDATE keyless SET id = id + 1 WHERE CURRENT OF numbered RETURNING *;
+UPDATE q SET v = 'changed' WHERE k = 2;
+FETCH ALL parted;
+ROLLBACK;
+DROP TABLE keyless;
 -- PostgreSQL refuses the TRUNCATE already.
 DO $$
 DECLARE c CURSOR FOR SELECT * FROM child; r record;

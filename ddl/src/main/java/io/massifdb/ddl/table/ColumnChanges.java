@@ -24,6 +24,7 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.sequence.Sequences;
+import io.massifdb.ddl.type.Domains;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -35,6 +36,7 @@ import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +101,9 @@ public final class ColumnChanges {
     String sql =
         column.defaultSql() == null && domain != null ? domain.defaultSql() : column.defaultSql();
     if (sql == null) {
-      return change;
+      return domain == null || domain.checks().isEmpty() || domain.notNull()
+          ? change
+          : change.with(nullCheck(table, column, domain));
     }
     String name = Names.quoted(column.name());
     if (column.isGenerated()) {
@@ -115,6 +119,23 @@ public final class ColumnChanges {
           change.catalog().with(changed.withColumn(column.id(), it -> it.withMissing(missing))));
     }
     return change.with(new SchemaChange.NewDefault(table.id(), column.name(), name + " IS NULL"));
+  }
+
+  /** The rows get NULL, which a check of the domain may refuse. */
+  private static SchemaChange.NewCheck nullCheck(
+      TableDescriptor table, ColumnDescriptor column, DomainType domain) {
+    String violated =
+        domain.checks().stream()
+            .map(it -> "NOT (" + it.sql() + ")")
+            .collect(Collectors.joining(" OR "));
+    return new SchemaChange.NewCheck(
+        table.id(),
+        Domains.violation(column, violated),
+        new SqlException(
+            SqlState.CHECK_VIOLATION,
+            "value for domain " + domain.name() + " violates a check constraint"),
+        null,
+        domain.oid());
   }
 
   static SchemaChange.NewCheck notNullCheck(TableDescriptor table, ColumnDescriptor column) {

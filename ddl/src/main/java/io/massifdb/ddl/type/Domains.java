@@ -14,12 +14,18 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.AsciiFunctions;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Trees;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,12 +76,40 @@ public final class Domains {
     for (TableConstraint.Check check : create.checks()) {
       domain = with(domain, name, check, context);
     }
-    SchemaChange added = TypeDefinitions.added(schema, name, SqlType.domain(domain), context);
+    SchemaChange added =
+        warned(
+            TypeDefinitions.added(schema, name, SqlType.domain(domain), context), create.checks());
     if (below == null || !context.values().isActive(FormatFeature.BASE_DOMAINS)) {
       return added;
     }
     TypeDescriptor type = (TypeDescriptor) added.catalog().relation(domain.oid()).orElseThrow();
-    return SchemaChange.of(added.catalog().with(type.withBaseDomain(below.oid())));
+    return added.then(SchemaChange.of(added.catalog().with(type.withBaseDomain(below.oid()))));
+  }
+
+  /** A domain stores its checks compiled, in a form that has no place for COLLATE "C". */
+  private static SchemaChange warned(SchemaChange change, List<TableConstraint.Check> checks) {
+    Ignored ignored = Ignored.CODE_POINT_COLLATION;
+    return Each.any(checks, it -> asksForAsciiLetters(it.condition().node()))
+        ? change.with(
+            new SchemaChange.Notice(
+                SqlState.WARNING.code(),
+                "COLLATE \"C\" in a check of a domain " + ignored.predicate(),
+                ignored.reason()))
+        : change;
+  }
+
+  private static boolean asksForAsciiLetters(Expr condition) {
+    return Trees.any(
+            condition,
+            it ->
+                it instanceof Expr.Collate clause
+                    && !BuiltInCollations.listedName(clause.collation()).isEmpty())
+        && Trees.any(
+            condition,
+            it ->
+                (it instanceof Expr.Call call && AsciiFunctions.dependsOnLetters(call.simpleName()))
+                    || (it instanceof Expr.Operator operator
+                        && AsciiFunctions.dependsOnLetters(operator.symbol())));
   }
 
   /**
@@ -254,15 +288,17 @@ public final class Domains {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     DomainType.Check check =
         with(definition(type), type.name(), add.check(), context).checks().getLast();
-    return tightened(
-        type,
-        context,
-        (each, current) -> {
-          SchemaChange change = change(each, domain -> withCopy(domain, check), current);
-          return add.notValid()
-              ? change
-              : verified(change, each, type, add.check().condition().sql());
-        });
+    SchemaChange added =
+        tightened(
+            type,
+            context,
+            (each, current) -> {
+              SchemaChange change = change(each, domain -> withCopy(domain, check), current);
+              return add.notValid()
+                  ? change
+                  : verified(change, each, type, add.check().condition().sql());
+            });
+    return warned(added, List.of(add.check()));
   }
 
   static SchemaChange validateCheck(TypeChange.ValidateDomainCheck validate, DdlContext context) {
@@ -336,9 +372,7 @@ public final class Domains {
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
         if (column.type().catalogOid() == type.type().catalogOid()) {
-          String condition =
-              "EXISTS (SELECT 1 FROM (SELECT %s.%s AS value) AS domain_value WHERE %s)"
-                  .formatted(SchemaChange.ROW, Names.quoted(column.name()), violated);
+          String condition = violation(column, violated);
           SqlException error =
               new SqlException(
                   state,
@@ -353,6 +387,12 @@ public final class Domains {
       }
     }
     return result;
+  }
+
+  /** Turns a condition on VALUE into one on the column of a table's row. */
+  public static String violation(ColumnDescriptor column, String violated) {
+    return "EXISTS (SELECT 1 FROM (SELECT %s.%s AS value) AS domain_value WHERE %s)"
+        .formatted(SchemaChange.ROW, Names.quoted(column.name()), violated);
   }
 
   static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, DdlContext context) {

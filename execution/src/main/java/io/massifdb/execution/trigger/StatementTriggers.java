@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// STATEMENT triggers in the order INSERT, UPDATE, DELETE before the first row, and the AFTER
 /// STATEMENT triggers in the reverse order behind the last.
 public final class StatementTriggers implements AutoCloseable {
+  /// PostgreSQL fires triggers in the order of their names, and those of its foreign keys begin so.
+  private static final String FOREIGN_KEY_TRIGGERS = "RI_ConstraintTrigger_a";
+
   private final TriggerSession session;
   private final List<TableEvent> events = new ArrayList<>();
 
@@ -24,6 +27,12 @@ public final class StatementTriggers implements AutoCloseable {
   private final Deque<TableEvent> ended = new ArrayDeque<>();
 
   private @Nullable CallQueue queue;
+
+  /// Copies of the calls that [#fireBeforeActions] has still to make.
+  private @Nullable CallQueue early;
+
+  /// The early ones among so many calls of the queue were made already.
+  private long firedEarly;
 
   public StatementTriggers(TriggerSession session) {
     this.session = session;
@@ -55,6 +64,36 @@ public final class StatementTriggers implements AutoCloseable {
       queue = new CallQueue(context);
     }
     queue.add(call);
+    if (isEarly(call)) {
+      if (early == null) {
+        early = new CallQueue(context);
+      }
+      early.add(call);
+    }
+  }
+
+  /// Transition tables and constraint triggers wait for the rows that the actions change.
+  private static boolean isEarly(TriggerCall call) {
+    Trigger trigger = call.trigger();
+    return call.oldRow() != null
+        && trigger.name().compareTo(FOREIGN_KEY_TRIGGERS) < 0
+        && trigger.constraint() == null
+        && trigger.oldTable().isEmpty()
+        && trigger.newTable().isEmpty();
+  }
+
+  /// Fires the row triggers whose names put them before the actions of foreign keys, so that they
+  /// still see the referencing rows.
+  public void fireBeforeActions() {
+    try (CallQueue calls = early) {
+      if (calls != null && queue != null) {
+        early = null;
+        firedEarly = queue.size();
+        calls.forEach((call, _) -> {
+          var _ = session.call(call);
+        });
+      }
+    }
   }
 
   void end(long tableId) {
@@ -73,6 +112,9 @@ public final class StatementTriggers implements AutoCloseable {
     if (calls != null) {
       calls.forEach((call, number) -> {
         fireStatementTriggers(number);
+        if (number < firedEarly && isEarly(call)) {
+          return;
+        }
         if (isDeferred.test(call.trigger())) {
           deferred.add(call, calls.context());
         } else {
@@ -96,7 +138,8 @@ public final class StatementTriggers implements AutoCloseable {
 
   @Override
   public void close() {
-    try (var _ = queue) {
+    try (var _ = queue;
+        var _ = early) {
       events.forEach(TableEvent::close);
     }
   }

@@ -45,6 +45,15 @@ public final class RowMoves {
       return newKey;
     }
 
+    private void arrive(IndexLayout primary, @Nullable Object[] row, long time) {
+      to = primary.key(row);
+      newKey = new ArrayList<>();
+      for (int ordinal : primary.keyOrdinals()) {
+        newKey.add(row[ordinal]);
+      }
+      arrivedAt = time;
+    }
+
     private long bytes() {
       return MOVE_BYTES + 3L * from.length();
     }
@@ -53,6 +62,7 @@ public final class RowMoves {
   /// The moves since one cursor was opened.
   public final class Watch implements AutoCloseable {
     private final Set<Long> tables;
+    private final boolean seesUpdates;
     private final long openedAt = ++clock;
     private final Map<Long, IndexLayout> primaries = new TreeMap<>();
     private final Map<Key, List<Move>> byOldKey = new HashMap<>();
@@ -60,8 +70,13 @@ public final class RowMoves {
     private boolean incomplete;
     private boolean keyWasTaken;
 
-    private Watch(Set<Long> tables) {
+    private Watch(Set<Long> tables, boolean seesUpdates) {
+      this.seesUpdates = seesUpdates;
       this.tables = tables;
+    }
+
+    public boolean isComplete() {
+      return !incomplete;
     }
 
     /// Missing a deletion does no harm until some row takes a key.
@@ -135,8 +150,9 @@ public final class RowMoves {
   }
 
   /// @param tables the ids of the tables that store the cursor's rows
-  public Watch watch(Set<Long> tables) {
-    Watch watch = new Watch(tables);
+  /// @param seesUpdates whether any update counts as a move, one to the same key
+  public Watch watch(Set<Long> tables, boolean seesUpdates) {
+    Watch watch = new Watch(tables, seesUpdates);
     watches.add(watch);
     return watch;
   }
@@ -157,6 +173,20 @@ public final class RowMoves {
     forEachWatch(table, watch -> watch.leave(table, new Move(from, ++clock)));
   }
 
+  /// The row is updated and keeps its key.
+  void stay(TableLayout table, @Nullable Object[] row) {
+    forEachWatch(
+        table,
+        watch -> {
+          Key key = watch.seesUpdates ? table.primary().key(row) : null;
+          if (key != null && !watch.byOldKey.containsKey(key)) {
+            Move move = new Move(key, ++clock);
+            move.arrive(table.primary(), row, ++clock);
+            watch.leave(table, move);
+          }
+        });
+  }
+
   /// @param oldRow null for a new row
   void arrive(TableLayout table, @Nullable Object @Nullable [] oldRow, @Nullable Object[] newRow) {
     IndexLayout primary = table.primary();
@@ -166,13 +196,7 @@ public final class RowMoves {
           watch.keyWasTaken = true;
           List<Move> moves = oldRow == null ? null : watch.byOldKey.get(primary.key(oldRow));
           if (moves != null) {
-            Move move = moves.getLast();
-            move.to = primary.key(newRow);
-            move.newKey = new ArrayList<>();
-            for (int ordinal : primary.keyOrdinals()) {
-              move.newKey.add(newRow[ordinal]);
-            }
-            move.arrivedAt = ++clock;
+            moves.getLast().arrive(primary, newRow, ++clock);
           }
         });
   }

@@ -188,6 +188,8 @@ final class RowWriter {
     record(oldRow, newRow);
     if (moves != null && changesKey(oldRow, newRow)) {
       moves.leave(table, oldRow);
+    } else if (moves != null) {
+      moves.stay(table, oldRow);
     }
     inverted.remove(oldRow, newRow);
     for (IndexLayout index : indexes) {

@@ -74,7 +74,7 @@ public final class ExpressionCodec {
       }
       case Call call -> {
         out.writeByte(5);
-        out.writeString(call.function().signature());
+        out.writeString(signature(call.function()));
         DatumCodec.writeType(out, call.type());
         writeAll(out, call.arguments());
       }
@@ -124,7 +124,7 @@ public final class ExpressionCodec {
       }
       case Quantified quantified -> {
         out.writeByte(16);
-        out.writeString(quantified.operator().signature());
+        out.writeString(signature(quantified.operator()));
         out.writeByte(quantified.all() ? 1 : 0);
         write(out, quantified.operand());
         write(out, quantified.array());
@@ -251,5 +251,14 @@ public final class ExpressionCodec {
       branches.add(new When(read(in), read(in)));
     }
     return new CaseWhen(branches, readOptional(in), type);
+  }
+
+  /// A descriptor that names a function which no node can look up would make the catalog
+  /// unreadable.
+  private static String signature(Function function) {
+    if (function.flags().contains(Function.Flag.ASCII_VARIANT)) {
+      throw new AssertionError("cannot encode a call of " + function);
+    }
+    return function.signature();
   }
 }

@@ -36,7 +36,7 @@ public final class AsciiFunctions {
           case Function.Aggregate code -> code;
         };
     // Other nodes cannot look up a variant by its signature.
-    Set<Function.Flag> flags = EnumSet.of(Function.Flag.GATEWAY_ONLY);
+    Set<Function.Flag> flags = EnumSet.of(Function.Flag.GATEWAY_ONLY, Function.Flag.ASCII_VARIANT);
     flags.addAll(function.flags());
     return new Function(
         function.name() + " COLLATE " + collation,
@@ -46,7 +46,13 @@ public final class AsciiFunctions {
         function.kind(),
         function.variadic(),
         flags,
-        variant);
+        variant,
+        function.origin());
+  }
+
+  /// Whether built-in functions of this name ask which characters are letters.
+  public static boolean dependsOnLetters(String name) {
+    return DEPENDENT.matcher(name).matches();
   }
 
   /// Whether this call is one of a variant.
@@ -60,8 +66,11 @@ public final class AsciiFunctions {
 
   private static boolean dependsOnLetters(Function function) {
     List<SqlType> arguments = function.arguments();
+    if (function.origin() instanceof Function.Origin.Routine) {
+      return true;
+    }
     return function.origin() instanceof Function.Origin.BuiltIn
-        && DEPENDENT.matcher(function.name()).matches()
+        && dependsOnLetters(function.name())
         && (arguments.getFirst().isCollatable() || arguments.getFirst().kind() == TypeKind.ANY)
         && (arguments.size() == 1 || arguments.get(1).isCollatable());
   }

@@ -59,6 +59,8 @@ public record Function(
     STABLE,
     /// Needs the catalogue, the session or a sequence: never part of a program at a range.
     GATEWAY_ONLY,
+    /// One of [io.massifdb.expression.collation.AsciiFunctions], which no codec can write.
+    ASCII_VARIANT,
     /// Unknown to nodes that lack [FormatFeature#APPLICATION_TYPES].
     NEEDS_APPLICATION_TYPES,
     /// An aggregate that may be computed of parts of the rows and merged in their order: it gives

@@ -228,6 +228,8 @@ class IgnoredClausesTest {
               "CREATE VIEW unchecked AS SELECT DISTINCT a FROM t WITH CHECK OPTION",
               "ALTER VIEW v SET (check_option = local)",
               "CREATE DOMAIN code AS text COLLATE \"C\"",
+              "CREATE DOMAIN slug AS text CHECK (VALUE COLLATE \"C\" ~ '^\\w+$')",
+              "ALTER DOMAIN slug ADD CHECK (upper(VALUE COLLATE \"C\") = VALUE)",
               "CREATE TYPE coded AS (code text COLLATE \"POSIX\")")) {
         assertThat(notices(connection, sql)).as(sql).containsExactly(WARNING);
       }

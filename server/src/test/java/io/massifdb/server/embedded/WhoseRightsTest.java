@@ -281,7 +281,13 @@ class WhoseRightsTest {
         "CREATE VIEW mine WITH (security_barrier) AS SELECT v FROM t WHERE id IN (SELECT id FROM"
             + " members)",
         "CREATE VIEW mine AS SELECT v FROM t WHERE is_member(id)",
-        "CREATE VIEW mine AS SELECT * FROM my_rows() v"
+        "CREATE VIEW mine AS SELECT * FROM my_rows() v",
+        "CREATE VIEW mine AS SELECT v FROM t JOIN members USING (id) JOIN"
+            + " information_schema.enabled_roles ON role_name = who",
+        "CREATE VIEW mine AS SELECT v FROM t JOIN members USING (id) WHERE pg_has_role(who,"
+            + " 'member')",
+        "CREATE VIEW mine AS SELECT 'a' AS v FROM members WHERE id IN (SELECT id FROM members WHERE"
+            + " who = current_user)"
       })
   void aViewOrADefinerDoesNotDecideByFormerMembers(String view) throws Exception {
     administer(
@@ -297,6 +303,17 @@ class WhoseRightsTest {
     administer("DELETE FROM members");
     denied(user, "SELECT v FROM mine" + then);
     assertThat(rows(admin, "SELECT count(*) FROM members" + then)).containsExactly("1");
+  }
+
+  @Test
+  void aDefinerDoesNotDecideByATableThatWasSwappedOut() throws Exception {
+    administer(
+        "CREATE TABLE members AS SELECT 1 AS id",
+        "CREATE FUNCTION my_rows() RETURNS SETOF text SECURITY DEFINER LANGUAGE sql AS 'SELECT v"
+            + " FROM t JOIN members USING (id)'");
+    String then = moment();
+    administer("ALTER TABLE members RENAME TO former", "CREATE TABLE members (id int)");
+    denied(user, "SELECT * FROM my_rows()" + then);
   }
 
   @Test

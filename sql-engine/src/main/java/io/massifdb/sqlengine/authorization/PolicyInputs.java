@@ -4,13 +4,16 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.Function;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -18,16 +21,13 @@ import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.dependency.ReachedCode;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Refuses a read of the past if a table that decides on access has changed since. A policy, a view
 /// or a SECURITY DEFINER routine would see the old rows, and so admit a role that was taken off a
 /// list of members.
 public final class PolicyInputs {
-  private static final Set<String> IDENTITY_FUNCTIONS =
-      Set.of(
-          "current_user", "current_role", "user", "session_user", "current_setting", "pg_has_role");
-
   private final SessionTransaction transaction;
   private final History history;
 
@@ -85,8 +85,9 @@ public final class PolicyInputs {
     }
   }
 
-  /// A view stands in for a policy if it is a security barrier or asks who reads it. Nothing tells
-  /// which of its tables is the list of members, so none may have changed unless it has just one.
+  /// A view stands in for a policy if it is a security barrier or can ask who reads it. Nothing
+  /// tells which of its tables is the list of members, so none may have changed unless it reads
+  /// just one.
   private void checkView(TableDescriptor view, Set<Long> seen, Rights user) {
     Rights reader = user.pastReader();
     if (reader.ownsRelation(view)) {
@@ -96,9 +97,10 @@ public final class PolicyInputs {
     boolean decides =
         user.governing(view).properties().security().has(RowSecurity.Option.SECURITY_BARRIER)
             || code.isDynamic()
-            || Each.any(code.builtIns(), it -> IDENTITY_FUNCTIONS.contains(it.name()));
+            || code.readsSystemTable()
+            || Each.any(code.builtIns(), Function::isGatewayOnly);
     if (decides
-        && (code.tables().size() > 1 || code.isDynamic())
+        && (code.combinesTables() || code.isDynamic())
         && Each.any(code.tables(), it -> !reader.may("select", it))) {
       check(view.id(), seen, user);
     }
@@ -120,7 +122,13 @@ public final class PolicyInputs {
     if (unchanged.contains(id) || !seen.add(id)) {
       return;
     }
-    switch (transaction.catalog().relation(id).orElse(null)) {
+    Relation relation = transaction.catalog().relation(id).orElse(null);
+    // A body in a string would find another object under that name today.
+    if (relation != null
+        && !fullName(id, transaction.catalog()).equals(fullName(id, user.catalog()))) {
+      throw changed(relation);
+    }
+    switch (relation) {
       case RoutineDescriptor routine -> {
         callsRoutine = true;
         callsSetFunction |= routine.returnsSet() && !routine.options().securityDefiner();
@@ -137,13 +145,23 @@ public final class PolicyInputs {
     // TRUNCATE and the removal of a partition change the spans, and write no rows.
     if (today.table(table.id()).filter(it -> spans(it, today).equals(spans)).isEmpty()
         || Each.any(spans, it -> history.hasChanged(it, transaction.open().readTimestamp()))) {
-      throw Authorizer.refusal("cannot apply a rule of access to the past")
-          .withDetail(
-              "A policy, a view or a SECURITY DEFINER routine depends on table \""
-                  + table.name()
-                  + "\", which has changed since.")
-          .withHint("Read a later time, or use a role that needs none of them.");
+      throw changed(table);
     }
+  }
+
+  private static Optional<List<String>> fullName(long id, CatalogSnapshot catalog) {
+    return catalog
+        .relation(id)
+        .flatMap(
+            it -> catalog.schema(it.schemaId()).map(schema -> List.of(schema.name(), it.name())));
+  }
+
+  private static SqlException changed(Relation relation) {
+    return Authorizer.refusal("cannot apply a rule of access to the past")
+        .withDetail(
+            "A policy, a view or a SECURITY DEFINER routine depends on %s \"%s\", which has changed since."
+                .formatted(relation.kindName(), relation.name()))
+        .withHint("Read a later time, or use a role that needs none of them.");
   }
 
   private static List<KeySpan> spans(TableDescriptor table, CatalogSnapshot catalog) {

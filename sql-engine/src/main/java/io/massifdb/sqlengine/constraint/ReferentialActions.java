@@ -84,6 +84,9 @@ public final class ReferentialActions {
     try (unchecked) {
       while (!queue.isEmpty()) {
         try (ReferenceEvents next = queue.removeFirst()) {
+          if (next.has(KeyEvents.Kind.DELETED) || next.has(KeyEvents.Kind.UPDATED)) {
+            triggers.fireBeforeActions();
+          }
           next.groups().forEach(keys -> act(keys, next));
         }
       }

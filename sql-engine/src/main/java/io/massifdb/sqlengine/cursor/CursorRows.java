@@ -230,12 +230,22 @@ final class CursorRows {
     for (int column = 0; column < row.length; column++) {
       row[column] = current.get(nextInBatch, column);
     }
-    if (!keeps) {
-      rows.discardNewest();
-    }
-    rows.append(row);
     nextInBatch++;
+    if (!wasChanged(row)) {
+      if (!keeps) {
+        rows.discardNewest();
+      }
+      rows.append(row);
+    }
     return true;
+  }
+
+  /// As in PostgreSQL, a locking cursor skips a row that its own transaction has changed since.
+  private boolean wasChanged(@Nullable Object[] row) {
+    return keys != null
+        && Each.any(
+            shape.lockedTables(),
+            id -> keys.wasChanged(id, shape.key(row, id), rows.size() + 1, mayRepeatRows));
   }
 
   private void closeKeys() {

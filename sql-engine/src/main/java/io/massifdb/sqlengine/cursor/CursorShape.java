@@ -12,11 +12,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param keyTables for each column of a key, the id of its table
  */
-record CursorShape(List<Column> shown, List<Integer> keyTables) {
+record CursorShape(List<Column> shown, List<Integer> keyTables, List<Integer> lockedTables) {
   static CursorShape of(List<Column> all) {
-    List<Column> shown = Each.filter(all, it -> !it.name().equals(CursorKeys.NAME));
+    List<Column> shown =
+        Each.filter(
+            all, it -> !it.name().equals(CursorKeys.NAME) && !it.name().equals(CursorKeys.LOCKED));
     return new CursorShape(
-        shown, Each.map(all.subList(shown.size(), all.size()), Column::tableOid));
+        shown,
+        Each.map(all.subList(shown.size(), all.size()), Column::tableOid),
+        all.stream()
+            .filter(it -> it.name().equals(CursorKeys.LOCKED))
+            .map(Column::tableOid)
+            .distinct()
+            .toList());
   }
 
   boolean hasKeyOf(long tableId) {

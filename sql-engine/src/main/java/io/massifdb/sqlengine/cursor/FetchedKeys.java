@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Turns the key that a cursor has fetched into the key which that row has now.
+/// Tells what the transaction has done to a cursor's rows since the cursor was opened.
 final class FetchedKeys implements AutoCloseable {
   private static final int KEPT_MOVES = 10_000;
 
@@ -42,9 +42,11 @@ final class FetchedKeys implements AutoCloseable {
     Set<Long> watched = new HashSet<>();
     for (int id : shape.keyTables()) {
       // No row ever takes or changes a hidden row number.
-      leaves(id).stream().filter(it -> !it.hasImplicitKey()).forEach(it -> watched.add(it.id()));
+      leaves(id).stream()
+          .filter(it -> !it.hasImplicitKey() || shape.lockedTables().contains(id))
+          .forEach(it -> watched.add(it.id()));
     }
-    this.watch = transaction.rowMoves().watch(watched);
+    this.watch = transaction.rowMoves().watch(watched, !shape.lockedTables().isEmpty());
   }
 
   private List<TableDescriptor> leaves(long tableId) {
@@ -57,6 +59,22 @@ final class FetchedKeys implements AutoCloseable {
   List<@Nullable Object> current(
       long tableId, List<@Nullable Object> fetched, long position, boolean mayRepeatRows) {
     requireFollowed(tableId, position);
+    pass(tableId, fetched, position, mayRepeatRows);
+    return moved(tableId, fetched);
+  }
+
+  /// Whether the transaction has updated or deleted the row that the cursor is about to give.
+  boolean wasChanged(
+      long tableId, List<@Nullable Object> key, long position, boolean mayRepeatRows) {
+    if (!watch.isComplete()) {
+      throw tooManyChanges(tableId);
+    }
+    pass(tableId, key, position, mayRepeatRows);
+    return chain(tableId, key) != null;
+  }
+
+  private void pass(
+      long tableId, List<@Nullable Object> fetched, long position, boolean mayRepeatRows) {
     Asked before = lastAsked.put(tableId, new Asked(position, fetched));
     // A loop that moves each row in turn must not run out of room.
     if (watch.size() > KEPT_MOVES
@@ -69,6 +87,9 @@ final class FetchedKeys implements AutoCloseable {
         forgottenUpTo = before.position();
       }
     }
+  }
+
+  private List<@Nullable Object> moved(long tableId, List<@Nullable Object> fetched) {
     Chain chain = chain(tableId, fetched);
     if (chain == null) {
       return fetched;
@@ -95,12 +116,16 @@ final class FetchedKeys implements AutoCloseable {
               .formatted(name));
     }
     if (!watch.isReliable() || position <= forgottenUpTo) {
-      throw new SqlException(
-              SqlState.PROGRAM_LIMIT_EXCEEDED,
-              "too many rows of table \"%s\" have left their keys after the cursor was opened"
-                  .formatted(name))
-          .withHint("Find the row by its key instead of WHERE CURRENT OF.");
+      throw tooManyChanges(tableId);
     }
+  }
+
+  private SqlException tooManyChanges(long tableId) {
+    return new SqlException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "too many rows of table \"%s\" have changed since the cursor was opened"
+                .formatted(opened.table(tableId).orElseThrow().name()))
+        .withHint("Use a cursor without FOR UPDATE, and find its rows by their keys.");
   }
 
   private static List<List<Long>> primaries(CatalogSnapshot catalog, long tableId) {
@@ -133,7 +158,8 @@ final class FetchedKeys implements AutoCloseable {
 
   /// Where the columns of the leaf's primary key stand in a fetched key.
   private List<Integer> places(long tableId, TableDescriptor leaf) {
-    return Each.map(PartitionTree.keyNames(leaf), keyNames(tableId)::indexOf);
+    List<String> names = keyNames(tableId);
+    return Each.map(leaf.id() == tableId ? names : PartitionTree.keyNames(leaf), names::indexOf);
   }
 
   private List<String> keyNames(long tableId) {

@@ -3,9 +3,12 @@ package io.massifdb.sqlengine.plpgsql;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -24,7 +27,11 @@ record DeclaredTypes(Surroundings runtime) {
   }
 
   SqlType collated(SqlType type, String collation) {
-    return inCatalog(type.withCollation(Collation.named(collation)));
+    Collation named = Collation.named(collation);
+    SqlType found = inCatalog(type.withCollation(named));
+    return BuiltInCollations.listedName(collation).isEmpty()
+        ? found
+        : Derivation.apply(named, found);
   }
 
   private SqlType resolve(Variable variable, Variable.Type said) {
@@ -90,6 +97,14 @@ record DeclaredTypes(Surroundings runtime) {
           SqlState.SYNTAX_ERROR,
           "invalid type name \"" + String.join(".", table) + "." + column + "%TYPE\"");
     }
-    return row.fields().get(index).type();
+    SqlType type = row.fields().get(index).type();
+    return runtime
+        .transaction()
+        .catalog()
+        .table(row.isOfTable() ? row.oid() : 0)
+        .flatMap(it -> it.column(column))
+        .filter(it -> !it.codePointCollation().isEmpty())
+        .map(ColumnDescriptor::declaredType)
+        .orElse(type);
   }
 }

@@ -13,6 +13,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -79,10 +80,15 @@ public final class ReplicationDdl {
   /** Many functions are stable only because they may print a date or a time. */
   private static boolean isMutable(Expression.Call call) {
     return call.function().isVolatile()
-        || call.function().isGatewayOnly()
+        || (call.function().isGatewayOnly() && !isBuiltInVariant(call.function()))
         || (call.function().isStable()
             && (call.arguments().isEmpty()
                 || call.arguments().stream().anyMatch(it -> it.type().kind().category() == 'D')));
+  }
+
+  private static boolean isBuiltInVariant(Function function) {
+    return function.flags().contains(Function.Flag.ASCII_VARIANT)
+        && function.origin() instanceof Function.Origin.BuiltIn;
   }
 
   private static void requireImmutable(Expression filter) {

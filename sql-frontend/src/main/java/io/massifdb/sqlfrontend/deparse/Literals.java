@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -76,6 +77,14 @@ final class Literals {
     }
     if (plain.kind().isRegistered() && !literal.stored()) {
       objects.requireUsage(literal.text());
+    }
+    List<Expr.Literal> elements =
+        stores && !literal.stored() && plain.isArray() && namesSchemaObjects(plain)
+            ? names.elements(literal, plain)
+            : null;
+    if (elements != null) {
+      List<String> texts = Each.map(elements, it -> untyped(it, plain.elementType(), true).text());
+      return new Printed("ARRAY[" + String.join(", ", texts) + "]", Shape.CLOSED);
     }
     RoutineDescriptor routine =
         stores || literal.stored() ? names.routine(literal, plain.kind()) : null;

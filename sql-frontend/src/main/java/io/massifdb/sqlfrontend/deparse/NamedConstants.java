@@ -55,6 +55,27 @@ final class NamedConstants {
             .collect(Collectors.joining(",", name + "(", ")"));
   }
 
+  /// Returns the elements of a plain array if one of them is a user's object, and else null. Such
+  /// an array is stored as a constructor, so that its elements can be ids.
+  @Nullable List<Expr.Literal> elements(Expr.Literal literal, SqlType type) {
+    ArrayValue names = (ArrayValue) TextParser.parse(literal.text(), TEXTS, session);
+    List<Expr.Literal> elements = new ArrayList<>();
+    boolean ofUser = false;
+    for (Object name : names.values()) {
+      Long id =
+          name == null || isOid((String) name)
+              ? null
+              : lookUp(type.elementType().kind(), (String) name);
+      ofUser |= id != null && objects.find(id) != null;
+      elements.add(
+          new Expr.Literal(
+              name == null ? Expr.Literal.Kind.NULL : Expr.Literal.Kind.STRING,
+              String.valueOf(name),
+              literal.position()));
+    }
+    return ofUser && names.equals(ArrayValue.of(SqlType.TEXT, names.values())) ? elements : null;
+  }
+
   /// Returns the text of a constant or an array with a schema before each name of a user's object.
   String qualified(String text, SqlType type) {
     if (!type.isArray()) {

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.dependency;
 
 import com.google.common.collect.MapMaker;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
@@ -22,6 +23,7 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.plpgsql.Headings;
 import io.massifdb.sqlfrontend.plpgsql.PlParser;
 import io.massifdb.sqlfrontend.plpgsql.Program;
+import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Node;
@@ -51,8 +53,10 @@ public final class ReachedCode {
   private final Set<Function> builtIns = new HashSet<>();
   private @Nullable List<String> searchPath;
   private boolean dynamic;
+  private boolean readsSystemTable;
+  private int tableReads;
 
-  private record Names(Set<List<String>> calls, Set<List<String>> relations, boolean dynamic) {}
+  private record Names(Set<List<String>> calls, List<List<String>> relations, boolean dynamic) {}
 
   /// @param searchPath null if a name may mean an object of any schema
   private ReachedCode(CatalogSnapshot catalog, long databaseId, @Nullable List<String> searchPath) {
@@ -83,6 +87,15 @@ public final class ReachedCode {
   /// The tables that it reads, also through views.
   public List<TableDescriptor> tables() {
     return tables;
+  }
+
+  /// Whether tables stand in FROM more than once in all, even the same one.
+  public boolean combinesTables() {
+    return tableReads > 1;
+  }
+
+  public boolean readsSystemTable() {
+    return readsSystemTable;
   }
 
   public Set<Function> builtIns() {
@@ -118,7 +131,9 @@ public final class ReachedCode {
       if (routine.body().keepsSearchPath() || !routine.options().settings().isEmpty()) {
         searchPath = null;
       }
-      add(KNOWN.computeIfAbsent(routine.body(), _ -> names(routine)));
+      if (!routine.body().isResolved()) {
+        add(KNOWN.computeIfAbsent(routine.body(), _ -> names(routine)));
+      }
     }
     Definition.of(relation).forEach(this::add);
   }
@@ -131,13 +146,24 @@ public final class ReachedCode {
     }
     for (List<String> name : names.relations()) {
       if (StoredText.isReference(name.getLast())) {
-        catalog.relation(StoredText.objectId(name.getLast())).ifPresent(this::add);
+        catalog.relation(StoredText.objectId(name.getLast())).ifPresent(this::read);
         continue;
       }
       for (String schema : name.size() > 1 ? List.of(name.get(name.size() - 2)) : schemas()) {
-        catalog.relation(databaseId, schema, name.getLast()).ifPresent(this::add);
+        catalog.relation(databaseId, schema, name.getLast()).ifPresent(this::read);
       }
+      String schema = name.size() > 1 ? name.get(name.size() - 2) : SystemSchemas.PG_CATALOG;
+      readsSystemTable |= SystemTables.standard().find(schema, name.getLast()).isPresent();
     }
+  }
+
+  /// The first read of a view counts through its own tables.
+  private void read(Relation relation) {
+    if (relation instanceof TableDescriptor table
+        && (!table.isView() || seen.contains(table.id()))) {
+      tableReads++;
+    }
+    add(relation);
   }
 
   private List<String> schemas() {
@@ -175,7 +201,7 @@ public final class ReachedCode {
   }
 
   private static Names names(Stream<Node> roots, boolean dynamic) {
-    Names names = new Names(new LinkedHashSet<>(), new LinkedHashSet<>(), dynamic);
+    Names names = new Names(new LinkedHashSet<>(), new ArrayList<>(), dynamic);
     roots.forEach(root ->
         Trees.forEach(
             root,

@@ -29,6 +29,11 @@ public final class RegularExpressions {
   /// Compiling cannot be cancelled.
   private static final int LENGTH_MAX = 1 << 20;
 
+  private static final Pattern OTHER_IF_EXTENDED =
+      Pattern.compile("\\\\\\w|\\[[^\\]]*\\\\|\\(\\?|[*+?}]\\?");
+  private static final Pattern OTHER_IF_BASIC =
+      Pattern.compile("(?s)\\\\[^.*\\[]|\\[[^\\]]*\\\\|[|+?(){}]|[^\\[]\\^|\\$.|^\\^?\\*");
+
   private final String source;
   private final boolean byLines;
   private final boolean dotTakesNewline;
@@ -111,7 +116,12 @@ public final class RegularExpressions {
         case 's' -> flags = (flags | Pattern.DOTALL) & ~Pattern.MULTILINE;
         case 'x' -> expanded = true;
         case 'q' -> quoted = true;
-        case 'g', 'e', 't', 'b' -> {}
+        case 'b' -> requireSameAsAdvanced(expression, 'b', OTHER_IF_BASIC);
+        // As a function's argument, but not within the expression, PostgreSQL takes it for 'b'.
+        case 'e' ->
+            requireSameAsAdvanced(
+                expression, 'e', i < options.length() ? OTHER_IF_BASIC : OTHER_IF_EXTENDED);
+        case 'g', 't' -> {}
         default ->
             throw new SqlException(
                 SqlState.INVALID_PARAMETER_VALUE,
@@ -127,6 +137,15 @@ public final class RegularExpressions {
       return pattern(new RegularExpressions(expression, flags, expanded).translate(), flags);
     } catch (PatternSyntaxException exception) {
       throw invalid(exception.getDescription());
+    }
+  }
+
+  /// Extended and basic expressions are taken only where they mean what an advanced one does.
+  private static void requireSameAsAdvanced(String expression, char flavor, Pattern differing) {
+    if (differing.matcher(expression).find()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "regular expression option \"" + flavor + "\" is not supported for this expression");
     }
   }
 

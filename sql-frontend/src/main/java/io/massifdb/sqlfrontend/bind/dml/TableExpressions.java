@@ -84,6 +84,7 @@ public final class TableExpressions {
   public static BoundStatement.RowExpressions valueCondition(
       Expr condition, SqlType type, Scope scope) {
     Binding binding = scope.binding();
+    binding.codePointCollations().ignore();
     Heading value = new Heading("value", type, null);
     Rows row =
         scope.rows(

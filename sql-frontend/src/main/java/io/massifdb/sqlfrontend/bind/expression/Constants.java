@@ -54,6 +54,10 @@ final class Constants {
     SqlType type = binding.parameters().type(parameter.index());
     RelDataType held =
         binding.types().type(type.equals(SqlType.UNKNOWN) ? SqlType.TEXT : type, true);
-    return new Value(binding.rex().makeDynamicParam(held, parameter.index()), type, null, null);
+    Value value =
+        new Value(binding.rex().makeDynamicParam(held, parameter.index()), type, null, null);
+    return binding
+        .codePointCollations()
+        .noted(value, binding.parameters().codePointCollation(parameter.index()));
   }
 }

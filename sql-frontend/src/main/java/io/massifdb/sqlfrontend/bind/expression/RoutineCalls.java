@@ -10,6 +10,7 @@ import io.massifdb.catalog.routine.RoutineOptions.Volatility;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.AsciiFunctions;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.collect.Each;
@@ -120,10 +121,13 @@ final class RoutineCalls {
     Collation collation =
         stated == null || stated.isByCodePoints() ? null : stated.withExplicit(false);
     // The collations in a standard body were settled when it was defined.
-    return bind(
-        routine,
-        inputs(match, arguments, routine.body().isStandard() ? null : collation),
-        collation);
+    boolean settled = routine.body().isStandard();
+    String codePoints = settled ? "" : binding.codePointCollations().of(arguments);
+    List<Value> inputs = inputs(match, arguments, settled ? null : collation);
+    inputs.stream()
+        .filter(it -> it.type().isCollatable())
+        .forEach(it -> binding.codePointCollations().noted(it, codePoints));
+    return bind(routine, inputs, collation, codePoints);
   }
 
   private List<Value> arguments(List<String> names) {
@@ -218,7 +222,10 @@ final class RoutineCalls {
   }
 
   private RexNode bind(
-      RoutineDescriptor routine, List<Value> inputs, @Nullable Collation collation) {
+      RoutineDescriptor routine,
+      List<Value> inputs,
+      @Nullable Collation collation,
+      String codePoints) {
     List<SqlType> types = Value.types(inputs);
     List<RexNode> operands = Each.map(inputs, Value::rex);
     SqlType result = Derivation.inherited(collation, result(routine, types));
@@ -243,7 +250,7 @@ final class RoutineCalls {
     if (!routine.returnsSet() || expressions.scope().clause() != Clause.FROM_FUNCTION) {
       binding.noteRoutine();
     }
-    Function function = function(routine, result);
+    Function function = AsciiFunctions.under(codePoints, function(routine, result));
     return routine.returnsSet()
         ? new FunctionCalls(expressions)
             .set(new ResolvedFunction(function, types, result), operands, call.position())

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Function;
@@ -75,12 +76,28 @@ public final class RowValues {
     Function function =
         FunctionLibrary.resolveOrThrow("record_field", List.of(SqlType.RECORD, SqlType.INT4))
             .function();
-    return Value.of(
-        binding.call(
-            type.fields().get(index).type(),
-            true,
-            new ResolvedOperator(function),
-            List.of(row.rex(), binding.integer(index, SqlType.INT4))));
+    RowType.Field field = type.fields().get(index);
+    Value value =
+        Value.of(
+            binding.call(
+                field.type(),
+                true,
+                new ResolvedOperator(function),
+                List.of(row.rex(), binding.integer(index, SqlType.INT4))));
+    return binding.codePointCollations().noted(value, codePointCollation(type, field));
+  }
+
+  /// A table's row type does not hold the COLLATE "C" of its columns.
+  private String codePointCollation(RowType row, RowType.Field field) {
+    return row.isOfTable() && field.type().isCollatable()
+        ? binding
+            .context()
+            .catalog()
+            .table(row.oid())
+            .flatMap(it -> it.column(field.name()))
+            .map(ColumnDescriptor::codePointCollation)
+            .orElse("")
+        : "";
   }
 
   Value withField(Value row, String name, Value value) {

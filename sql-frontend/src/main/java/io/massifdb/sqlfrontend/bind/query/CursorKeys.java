@@ -19,6 +19,9 @@ public final class CursorKeys {
   /// Of each such column. No identifier has this character. Its origin names the table.
   public static final String NAME = "\0key";
 
+  /// The name instead of [#NAME] if the query locks the table's rows.
+  public static final String LOCKED = "\0locked key";
+
   private CursorKeys() {}
 
   /// None where a row of the result is not one row of a table.
@@ -44,7 +47,11 @@ public final class CursorKeys {
       }
       for (int id : PartitionTree.rowKey(scope.binding().context().catalog(), table)) {
         Column column = entry.columns().get(table.publicColumns().indexOf(table.column(id)));
-        keys.add(new Output(NAME, Value.of(column.read()), new Heading.Origin(table.id(), id)));
+        keys.add(
+            new Output(
+                locks.of(entry.name()) == null ? NAME : LOCKED,
+                Value.of(column.read()),
+                new Heading.Origin(table.id(), id)));
       }
     }
     return keys;

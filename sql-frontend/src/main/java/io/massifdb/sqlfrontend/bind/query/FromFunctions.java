@@ -198,6 +198,9 @@ final class FromFunctions {
             : List.of(new RowType.Field(Objects.requireNonNullElse(call.column(), name), type));
     fields.forEach(
         it -> columns.add(scope.column(it.name(), binding.types().type(it.type(), true))));
+    if (row == null) {
+      columns.getLast().collate(binding.codePointCollations().of(List.of(call.value())));
+    }
   }
 
   private Rows rows(List<Called> calls, List<Column> columns, boolean ordinality) {

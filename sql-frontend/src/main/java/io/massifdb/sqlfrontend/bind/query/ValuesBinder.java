@@ -2,10 +2,12 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import com.google.common.collect.ImmutableList;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.CodePointCollations;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
@@ -41,8 +43,17 @@ public final class ValuesBinder {
               .coercion()
               .columnType("VALUES", rows.stream().map(row -> row.get(place)).toList()));
     }
-    return of(
-        rows.stream().map(row -> expressions.coercion().implicit(row, types)).toList(), scope);
+    OpenQuery query =
+        of(rows.stream().map(row -> expressions.coercion().implicit(row, types)).toList(), scope);
+    CodePointCollations collations = scope.binding().codePointCollations();
+    for (int i = 0; i < types.size(); i++) {
+      int place = i;
+      if (types.get(i).isCollatable()) {
+        collations.noted(
+            query.outputs().get(i).value(), collations.of(Each.map(rows, row -> row.get(place))));
+      }
+    }
+    return query;
   }
 
   /// The parser has compared the rows, but not their expanded stars.

@@ -14,10 +14,21 @@ import java.util.stream.Stream;
 /// order, so types do not carry them. They do change which characters are letters; see
 /// [AsciiFunctions]. Each is known by its name, and the empty name means neither.
 public final class CodePointCollations {
-  private final IdentityHashMap<Expr, String> derived = new IdentityHashMap<>(0);
+  /// By the identity of an expression, or of a node of the algebra that no expression stands for.
+  private final IdentityHashMap<Object, String> derived = new IdentityHashMap<>(0);
+
+  private boolean ignored;
+
+  /// For an expression that is stored in its compiled form, which cannot name a variant.
+  public void ignore() {
+    ignored = true;
+  }
 
   /// Returns the collation of an operation on these values. COLLATE overrides that of a column.
   public String of(List<Value> values) {
+    if (ignored) {
+      return "";
+    }
     String implied = "";
     for (Value value : values) {
       Collation stated = value.type().statedCollation();
@@ -34,7 +45,9 @@ public final class CodePointCollations {
   private String implied(Value value) {
     Column.Reference reference = Column.referenceIn(value.rex());
     String ofColumn = reference == null ? "" : reference.column().codePointCollation();
-    return ofColumn.isEmpty() ? derived.getOrDefault(value.source(), "") : ofColumn;
+    return ofColumn.isEmpty() && !derived.isEmpty()
+        ? derived.getOrDefault(value.source(), derived.getOrDefault(value.rex(), ""))
+        : ofColumn;
   }
 
   /// Notes the collation of an expression whose operands have been bound and noted.
@@ -52,6 +65,14 @@ public final class CodePointCollations {
     if (!collation.isEmpty()) {
       derived.putIfAbsent(expression, collation);
     }
+  }
+
+  /// Notes the collation of a parameter, a field or a column of VALUES, and returns the value.
+  public Value noted(Value value, String collation) {
+    if (!collation.isEmpty()) {
+      derived.put(value.rex(), collation);
+    }
+    return value;
   }
 
   private static List<Expr> operands(Expr expression) {

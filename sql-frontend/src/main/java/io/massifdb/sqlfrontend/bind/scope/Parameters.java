@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// conversion chose.
 public final class Parameters {
   private final List<@Nullable SqlType> types = new ArrayList<>();
+  private final List<@Nullable SqlType> given;
   private boolean inferred;
 
   Parameters(List<@Nullable SqlType> given) {
+    this.given = given;
     for (SqlType type : given) {
-      types.add(SqlType.UNKNOWN.equals(type) ? null : type);
+      types.add(type == null || type.equals(SqlType.UNKNOWN) ? null : type.plain());
     }
   }
 
@@ -25,6 +29,16 @@ public final class Parameters {
     SqlType type = types.get(index);
     inferred |= type == null;
     return type == null ? SqlType.UNKNOWN : type;
+  }
+
+  /// Returns "C" or its like if a routine's variable has such a collation; see
+  /// [CodePointCollations].
+  public String codePointCollation(int index) {
+    SqlType type = index < given.size() ? given.get(index) : null;
+    Collation stated = type == null ? null : type.statedCollation();
+    return stated != null && stated.isByCodePoints()
+        ? BuiltInCollations.listedName(stated.name())
+        : "";
   }
 
   public void infer(int index, SqlType type) {
