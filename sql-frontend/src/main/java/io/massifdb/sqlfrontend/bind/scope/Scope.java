@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.SqlBodies;
 import io.massifdb.sqlfrontend.bind.Variables;
 import java.util.ArrayList;
@@ -81,11 +82,13 @@ public record Scope(
     return binding.resolutions().areKept() ? access.owner() == null : access.isOfUser();
   }
 
-  /// Whether the text is what the user has just sent, and no stored definition.
+  /// Whether the text is what the user has just sent, and neither a stored definition nor a
+  /// statement of the server.
   public boolean isNewText() {
+    BindContext context = binding.context();
     return isOfUser()
         && binding.isStatement(outermost())
-        && (!binding.resolutions().areKept() || binding.context().author() != null);
+        && (binding.resolutions().areKept() ? context.author() : context.user()) != null;
   }
 
   /// The type that a name of the parser's means.
