@@ -95,6 +95,17 @@ UPDATE q SET v = 'changed' WHERE k = 2;
 FETCH ALL parted;
 ROLLBACK;
 DROP TABLE keyless;
+-- So it does when the changes have left the write buffer.
+CREATE TABLE wide (id int PRIMARY KEY, pad text);
+INSERT INTO wide SELECT g, '' FROM generate_series(1, 12) g;
+BEGIN;
+DECLARE c CURSOR FOR SELECT id FROM wide ORDER BY id FOR UPDATE;
+FETCH c;
+UPDATE wide SET pad = repeat('x', 1000000) WHERE id BETWEEN 2 AND 11;
+FETCH c;
+DELETE FROM wide WHERE CURRENT OF c RETURNING id;
+ROLLBACK;
+DROP TABLE wide;
 -- PostgreSQL refuses the TRUNCATE already.
 DO $$
 DECLARE c CURSOR FOR SELECT * FROM child; r record;

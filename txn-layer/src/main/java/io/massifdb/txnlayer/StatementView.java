@@ -1,6 +1,8 @@
 package io.massifdb.txnlayer;
 
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
+import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ public final class StatementView implements AutoCloseable {
   /** Null: the transaction's present snapshot. */
   private final @Nullable Timestamp snapshot;
 
+  private final int flushes;
   private boolean closed;
 
   StatementView(TransactionState state, boolean locks) {
@@ -25,14 +28,40 @@ public final class StatementView implements AutoCloseable {
     Timestamp present = locks ? null : state.snapshot();
     this.snapshot = state.isolation == IsolationLevel.READ_COMMITTED ? present : null;
     state.hasRead |= !locks; // no later statement may replace the snapshot unchecked
+    this.flushes = state.buffer.flushes();
     state.pin(position);
   }
 
   /** Runs reads of the transaction as part of the statement. */
   public <T extends @Nullable Object> T read(Supplier<T> reads) {
+    return readAt(position, reads);
+  }
+
+  /**
+   * Whether the transaction has written the key after the statement began. Once writes have left
+   * the buffer, only a write that changed the value counts.
+   */
+  public boolean wasOverwritten(Key key, Transaction transaction) {
+    int now = state.buffer.position();
+    WriteBuffer.Write newest = state.buffer.visible(key, now);
+    if (newest != null || state.buffer.flushes() == flushes) {
+      return newest != null && newest.sequence() > position;
+    }
+    int running = state.statementStart;
+    try {
+      Supplier<byte @Nullable []> value = () -> transaction.get(key);
+      return !Arrays.equals(
+          this.<byte @Nullable []>readAt(position, value),
+          this.<byte @Nullable []>readAt(now, value));
+    } finally {
+      state.statementStart = running;
+    }
+  }
+
+  private <T extends @Nullable Object> T readAt(int seen, Supplier<T> reads) {
     int running = state.statementStart;
     Timestamp kept = state.keptSnapshot;
-    state.statementStart = position;
+    state.statementStart = seen;
     state.keptSnapshot = snapshot;
     try {
       return reads.get();

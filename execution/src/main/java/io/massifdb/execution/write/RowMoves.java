@@ -62,21 +62,14 @@ public final class RowMoves {
   /// The moves since one cursor was opened.
   public final class Watch implements AutoCloseable {
     private final Set<Long> tables;
-    private final boolean seesUpdates;
-    private final long openedAt = ++clock;
     private final Map<Long, IndexLayout> primaries = new TreeMap<>();
     private final Map<Key, List<Move>> byOldKey = new HashMap<>();
     private final LinkedHashSet<Move> inOrder = new LinkedHashSet<>();
     private boolean incomplete;
     private boolean keyWasTaken;
 
-    private Watch(Set<Long> tables, boolean seesUpdates) {
-      this.seesUpdates = seesUpdates;
+    private Watch(Set<Long> tables) {
       this.tables = tables;
-    }
-
-    public boolean isComplete() {
-      return !incomplete;
     }
 
     /// Missing a deletion does no harm until some row takes a key.
@@ -88,7 +81,7 @@ public final class RowMoves {
       return inOrder.size();
     }
 
-    /// The primary indexes of the tables in which rows have moved, by table id.
+    /// The primary indexes of the tables in which rows were updated or deleted, by table id.
     public Map<Long, IndexLayout> primaries() {
       return Collections.unmodifiableMap(primaries);
     }
@@ -96,7 +89,7 @@ public final class RowMoves {
     /// Returns the moves of the row that had this key when the cursor was opened.
     public List<Move> follow(Key original) {
       List<Move> chain = new ArrayList<>();
-      Move move = firstMove(original, openedAt);
+      Move move = firstMove(original, 0);
       while (move != null) {
         chain.add(move);
         move = move.to == null ? null : firstMove(move.to, move.arrivedAt);
@@ -120,15 +113,23 @@ public final class RowMoves {
       }
     }
 
-    private void leave(TableLayout table, Move move) {
+    private void leave(Move move) {
       if (incomplete || bytes + move.bytes() > BYTES_MAX) {
         giveUp();
         return;
       }
       bytes += move.bytes();
-      primaries.putIfAbsent(table.tableId(), table.primary());
       byOldKey.computeIfAbsent(move.from, _ -> new ArrayList<>(1)).add(move);
       inOrder.add(move);
+    }
+
+    /// Forgets all moves so far. Returns whether there were any.
+    public boolean restart() {
+      boolean hadMoves = incomplete || !inOrder.isEmpty();
+      rollBackTo(0);
+      incomplete = false;
+      keyWasTaken = false;
+      return hadMoves;
     }
 
     private void giveUp() {
@@ -150,9 +151,8 @@ public final class RowMoves {
   }
 
   /// @param tables the ids of the tables that store the cursor's rows
-  /// @param seesUpdates whether any update counts as a move, one to the same key
-  public Watch watch(Set<Long> tables, boolean seesUpdates) {
-    Watch watch = new Watch(tables, seesUpdates);
+  public Watch watch(Set<Long> tables) {
+    Watch watch = new Watch(tables);
     watches.add(watch);
     return watch;
   }
@@ -170,21 +170,13 @@ public final class RowMoves {
   /// The row is deleted, or is about to get another key.
   void leave(TableLayout table, @Nullable Object[] row) {
     Key from = table.primary().key(row);
-    forEachWatch(table, watch -> watch.leave(table, new Move(from, ++clock)));
+    touch(table);
+    forEachWatch(table, watch -> watch.leave(new Move(from, ++clock)));
   }
 
-  /// The row is updated and keeps its key.
-  void stay(TableLayout table, @Nullable Object[] row) {
-    forEachWatch(
-        table,
-        watch -> {
-          Key key = watch.seesUpdates ? table.primary().key(row) : null;
-          if (key != null && !watch.byOldKey.containsKey(key)) {
-            Move move = new Move(key, ++clock);
-            move.arrive(table.primary(), row, ++clock);
-            watch.leave(table, move);
-          }
-        });
+  /// A row of the table is updated or deleted.
+  void touch(TableLayout table) {
+    forEachWatch(table, watch -> watch.primaries.putIfAbsent(table.tableId(), table.primary()));
   }
 
   /// @param oldRow null for a new row

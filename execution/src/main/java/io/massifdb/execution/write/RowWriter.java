@@ -189,7 +189,7 @@ final class RowWriter {
     if (moves != null && changesKey(oldRow, newRow)) {
       moves.leave(table, oldRow);
     } else if (moves != null) {
-      moves.stay(table, oldRow);
+      moves.touch(table);
     }
     inverted.remove(oldRow, newRow);
     for (IndexLayout index : indexes) {

@@ -231,7 +231,7 @@ final class CursorRows {
       row[column] = current.get(nextInBatch, column);
     }
     nextInBatch++;
-    if (!wasChanged(row)) {
+    if (!wasChanged(row, view)) {
       if (!keeps) {
         rows.discardNewest();
       }
@@ -241,11 +241,15 @@ final class CursorRows {
   }
 
   /// As in PostgreSQL, a locking cursor skips a row that its own transaction has changed since.
-  private boolean wasChanged(@Nullable Object[] row) {
-    return keys != null
-        && Each.any(
-            shape.lockedTables(),
-            id -> keys.wasChanged(id, shape.key(row, id), rows.size() + 1, mayRepeatRows));
+  private boolean wasChanged(@Nullable Object[] row, StatementView opened) {
+    if (keys == null || shape.lockedTables().isEmpty()) {
+      return false;
+    }
+    if (Each.any(shape.lockedTables(), id -> keys.wasChanged(id, shape.key(row, id), opened))) {
+      return true;
+    }
+    keys.reachedUnchanged(rows.size() + 1);
+    return false;
   }
 
   private void closeKeys() {

@@ -9,7 +9,9 @@ import io.massifdb.execution.write.RowMoves;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.StatementView;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -34,6 +36,8 @@ final class FetchedKeys implements AutoCloseable {
 
   private record Asked(long position, List<@Nullable Object> key) {}
 
+  private record StoredKey(TableDescriptor leaf, Key key) {}
+
   private record Chain(TableDescriptor leaf, List<RowMoves.Move> moves) {}
 
   FetchedKeys(SessionTransaction transaction, CursorShape shape) {
@@ -46,7 +50,7 @@ final class FetchedKeys implements AutoCloseable {
           .filter(it -> !it.hasImplicitKey() || shape.lockedTables().contains(id))
           .forEach(it -> watched.add(it.id()));
     }
-    this.watch = transaction.rowMoves().watch(watched, !shape.lockedTables().isEmpty());
+    this.watch = transaction.rowMoves().watch(watched);
   }
 
   private List<TableDescriptor> leaves(long tableId) {
@@ -63,14 +67,17 @@ final class FetchedKeys implements AutoCloseable {
     return moved(tableId, fetched);
   }
 
-  /// Whether the transaction has updated or deleted the row that the cursor is about to give.
-  boolean wasChanged(
-      long tableId, List<@Nullable Object> key, long position, boolean mayRepeatRows) {
-    if (!watch.isComplete()) {
-      throw tooManyChanges(tableId);
+  /// Whether the transaction has updated or deleted the row that a locking cursor is about to give.
+  boolean wasChanged(long tableId, List<@Nullable Object> key, StatementView view) {
+    return Each.any(
+        storedKeys(tableId, key), it -> view.wasOverwritten(it.key(), transaction.open()));
+  }
+
+  /// A locking cursor gives only unchanged rows, so earlier moves cannot concern its new one.
+  void reachedUnchanged(long position) {
+    if (watch.restart()) {
+      forgottenUpTo = position - 1;
     }
-    pass(tableId, key, position, mayRepeatRows);
-    return chain(tableId, key) != null;
   }
 
   private void pass(
@@ -123,9 +130,9 @@ final class FetchedKeys implements AutoCloseable {
   private SqlException tooManyChanges(long tableId) {
     return new SqlException(
             SqlState.PROGRAM_LIMIT_EXCEEDED,
-            "too many rows of table \"%s\" have changed since the cursor was opened"
+            "cannot follow a row of table \"%s\", because too many have changed since the cursor was opened"
                 .formatted(opened.table(tableId).orElseThrow().name()))
-        .withHint("Use a cursor without FOR UPDATE, and find its rows by their keys.");
+        .withHint("Declare the cursor FOR UPDATE and fetch forward only.");
   }
 
   private static List<List<Long>> primaries(CatalogSnapshot catalog, long tableId) {
@@ -136,9 +143,19 @@ final class FetchedKeys implements AutoCloseable {
 
   /// Returns null if the row has not moved.
   private @Nullable Chain chain(long tableId, List<@Nullable Object> key) {
+    return storedKeys(tableId, key).stream()
+        .map(it -> new Chain(it.leaf(), watch.follow(it.key())))
+        .filter(it -> !it.moves().isEmpty())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /// The keys that the row may have in those leaves in which rows were changed.
+  private List<StoredKey> storedKeys(long tableId, List<@Nullable Object> key) {
     if (watch.primaries().isEmpty()) {
-      return null;
+      return List.of();
     }
+    List<StoredKey> stored = new ArrayList<>();
     int oid = keyNames(tableId).indexOf(Partitioning.TABLE_OID);
     for (TableDescriptor leaf : leaves(tableId)) {
       IndexLayout primary = watch.primaries().get(leaf.id());
@@ -147,13 +164,11 @@ final class FetchedKeys implements AutoCloseable {
       }
       List<@Nullable Object> values = new ArrayList<>();
       places(tableId, leaf).forEach(place -> values.add(key.get(place)));
-      List<RowMoves.Move> moves =
-          values.contains(null) ? List.of() : watch.follow(primary.keyOf(values));
-      if (!moves.isEmpty()) {
-        return new Chain(leaf, moves);
+      if (!values.contains(null)) {
+        stored.add(new StoredKey(leaf, primary.keyOf(values)));
       }
     }
-    return null;
+    return stored;
   }
 
   /// Where the columns of the leaf's primary key stand in a fetched key.
