@@ -131,6 +131,21 @@ class WriteThroughTest implements InWorld.Inhabited {
   }
 
   @Test
+  void aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves() {
+    world.write("parent", "row");
+    Transaction transaction = world.begin();
+    assertThat(transaction.arePresent(List.of(key("parent")))).containsExactly(true);
+    Transaction remover = world.begin();
+    remover.delete(key("parent"), null);
+    assertThat(remover.commit()).isInstanceOf(CommitResult.Committed.class);
+    assertThat(world.read("z")).isNull();
+    transaction.put(key("z"), bytes("child"), null);
+    assertThatThrownBy(transaction::commit).isInstanceOf(TransactionException.class);
+    world.settle();
+    assertThat(world.read("z")).isNull();
+  }
+
+  @Test
   void theTransactionReadsItsFlushedWritesButNotThoseOfTheRunningStatement() {
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);

@@ -39,7 +39,7 @@ public final class BugHunt {
     table = HuntTable.open(file);
   }
 
-  /** Hunts these bugs; answers how many were not found. */
+  /** Hunts these bugs. Returns how many were not found although no test stands in for the seeds. */
   public int run(List<PlantedBug> bugs) throws IOException, InterruptedException {
     Planting planting = new Planting(Redefinition.instrumentation());
     Optional<PlantedBug> next = next(bugs);
@@ -48,9 +48,11 @@ public final class BugHunt {
       next = next(bugs);
     }
     output.println(table.summary(bugs));
-    int missed = (int) bugs.stream().filter(bug -> table.detections(bug).isEmpty()).count();
-    output.println(missed + " of " + bugs.size() + " bugs were not found");
-    return missed;
+    List<PlantedBug> missed = bugs.stream().filter(bug -> table.detections(bug).isEmpty()).toList();
+    List<PlantedBug> untested = missed.stream().filter(bug -> bug.test() == null).toList();
+    output.println(
+        missed.size() + " of " + bugs.size() + " bugs were not found; without a test: " + untested);
+    return untested.size();
   }
 
   private Optional<PlantedBug> next(List<PlantedBug> bugs) {

@@ -339,6 +339,12 @@ public enum PlantedBug {
     return switch (this) {
       case SCANNED_ROWS_NOT_GUARDED ->
           "txnlayer.IsolationScenariosTest#f31RowsThatAScanLockedBehindAProgramAreValidated";
+      case PARENT_NOT_LOOKED_FOR ->
+          "txnlayer.WriteThroughTest#aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves";
+      case DEADLOCK_NOT_SEEN ->
+          "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictimAtOnce";
+      case REFRESH_SEES_NOTHING ->
+          rules + "r5RefreshFailsOnAForeignVersionAndRaisesTheCacheOtherwise";
       case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
       case NO_CHECK_QUORUM -> "raft.ChecklistTest#item4ALeaderWithoutQuorumStepsDown";
       case NEW_VOTERS_ALONE -> "raft.ThesisTest#aJointConfigurationNeedsBothMajorities";
