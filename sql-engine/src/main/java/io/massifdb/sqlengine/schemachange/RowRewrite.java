@@ -10,18 +10,20 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Writes the rows of a table whose key changes, inside the transaction of the change. */
 record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
   /** What else computes rows would read columns that the rewritten ones no longer have. */
   static boolean hasCompany(SchemaChange change) {
-    boolean others =
-        change.rewrites().stream().map(it -> it.old().id()).distinct().count()
-                < change.rewrites().size()
-            || !change.newValues().isEmpty()
-            || !change.newDefaults().isEmpty()
-            || !change.newIndexes().isEmpty();
-    return !change.rewrites().isEmpty() && others;
+    Set<Long> rewritten =
+        change.rewrites().stream().map(it -> it.old().id()).collect(Collectors.toSet());
+    // Partitions may differ: one stores its rows under the key, another has an index for it.
+    return rewritten.size() < change.rewrites().size()
+        || change.newValues().stream().anyMatch(it -> rewritten.contains(it.tableId()))
+        || change.newDefaults().stream().anyMatch(it -> rewritten.contains(it.tableId()))
+        || change.newIndexes().stream().anyMatch(it -> rewritten.contains(it.tableId()));
   }
 
   static void requireAlone(SchemaChange change) {

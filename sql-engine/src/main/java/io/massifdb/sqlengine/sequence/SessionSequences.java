@@ -49,6 +49,17 @@ public final class SessionSequences implements SequenceAccess {
     if (!mayTakeForIdentity(sequence)) {
       require(sequence, "usage", "update");
     }
+    return draw(sequence, expected);
+  }
+
+  @Override
+  public long nextOfIdentity(long sequenceOid, int expected) {
+    requireWritable("nextval");
+    return draw(find(sequenceOid), expected);
+  }
+
+  private long draw(SequenceDescriptor sequence, int expected) {
+    long sequenceOid = sequence.id();
     SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
     long value;
     if (restart == null) {

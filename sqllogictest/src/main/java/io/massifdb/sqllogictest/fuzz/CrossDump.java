@@ -25,6 +25,9 @@ final class CrossDump {
       if (line.startsWith("-- Name: ") || line.startsWith("-- Data for Name: ")) {
         object = line.substring("-- ".length(), line.indexOf(';'));
         number = 0;
+      } else if (line.startsWith("SET default_table")) {
+        // This line precedes the first object that needs it, so its place follows their order.
+        lines.add(line);
       } else if (!line.isEmpty() && !line.matches("(--|\\\\(un)?restrict ).*")) {
         lines.add(object + (object.startsWith("Data") ? "" : " #" + ++number) + ": " + line);
       }

@@ -97,7 +97,8 @@ final class CrossRoutines {
     String volatility = choices.any("VOLATILE", "VOLATILE", "STABLE");
     String call = function("next_" + table.name, "() RETURNS bigint", volatility, query) + "()";
     // PostgreSQL lets a volatile function see those rows also when a stable one calls it.
-    return choices.percent(25)
+    // In PL/pgSQL it checks USAGE on a schema only for the session's first caller.
+    return choices.percent(25) && !call.startsWith("vault.")
         ? function("via_" + table.name, "() RETURNS bigint", "STABLE", call) + "()"
         : call;
   }

@@ -147,7 +147,8 @@ public final class TableExpressions {
             ? Value.of(binding.nullOf(SqlType.UNKNOWN))
             : new ExpressionBinder(Scope.root(binding, AccessLog.NONE).in(Clause.DEFAULT))
                 .bind(parse(sql));
-    return assigned(value, column, binding);
+    RexNode result = assigned(value, column, binding);
+    return column.filling().isIdentity() ? IdentityDefault.of(result, binding) : result;
   }
 
   static RexNode assigned(Value value, ColumnDescriptor column, Binding binding) {
