@@ -1,7 +1,7 @@
 package io.massifdb.catalog;
 
 import io.massifdb.catalog.descriptor.DefinedCollation;
-import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -20,8 +20,11 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
   /// A collation of a user's, and where it is.
   public record Found(SchemaDescriptor schema, DefinedCollation defined) {
     /// The owner of the schema once its own is dropped.
-    public String owner(CatalogSnapshot catalog) {
-      return catalog.role(defined.ownerId()).map(RoleDescriptor::name).orElse(schema.owner());
+    public Owner owner(CatalogSnapshot catalog) {
+      return catalog
+          .role(defined.ownerId())
+          .map(it -> Owner.ofRole(it.id()))
+          .orElse(schema.owner());
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.type.SqlType;
@@ -19,16 +20,16 @@ final class CatalogSnapshotTest {
         name,
         List.of(ColumnDescriptor.of(1, "a", SqlType.TEXT, true)),
         "select 1",
-        "root");
+        Owner.named("root"));
   }
 
   @Test
   void theSearchPathDecidesWhichOfTwoEqualNamesIsMeant() {
     CatalogSnapshot catalog =
         CatalogSnapshot.empty()
-            .with(new DatabaseDescriptor(5, "db", "root", 1))
-            .with(new SchemaDescriptor(100, 5, "a", "root", 1))
-            .with(new SchemaDescriptor(101, 5, "b", "root", 1))
+            .with(new DatabaseDescriptor(5, "db", Owner.named("root"), 1))
+            .with(new SchemaDescriptor(100, 5, "a", Owner.named("root"), 1))
+            .with(new SchemaDescriptor(101, 5, "b", Owner.named("root"), 1))
             .with(view(1, 100, "v"))
             .with(view(2, 101, "v"));
     assertThat(catalog.table(5, List.of("a", "b"), "v")).map(TableDescriptor::id).contains(1L);
@@ -41,7 +42,7 @@ final class CatalogSnapshotTest {
   void namesFollowTheirObjectsThroughASwap() {
     CatalogSnapshot before =
         CatalogSnapshot.empty()
-            .with(new SchemaDescriptor(100, 5, "a", "root", 1))
+            .with(new SchemaDescriptor(100, 5, "a", Owner.named("root"), 1))
             .with(view(1, 100, "v"))
             .with(view(2, 100, "w"));
     CatalogSnapshot after = before.with(view(1, 100, "w")).with(view(2, 100, "v"));
@@ -58,7 +59,7 @@ final class CatalogSnapshotTest {
     CatalogReads reads = new CatalogReads();
     CatalogSnapshot catalog =
         CatalogSnapshot.empty()
-            .with(new SchemaDescriptor(100, 5, "a", "root", 1))
+            .with(new SchemaDescriptor(100, 5, "a", Owner.named("root"), 1))
             .with(view(1, 100, "read"))
             .with(view(2, 100, "taken"))
             .recording(reads)
@@ -70,13 +71,15 @@ final class CatalogSnapshotTest {
 
     assertThat(
             List.of(
-                new DescriptorChange(view(1, 100, "read"), view(1, 100, "read").withOwner("ann")),
+                new DescriptorChange(
+                    view(1, 100, "read"), view(1, 100, "read").withOwner(Owner.named("ann"))),
                 new DescriptorChange(null, view(4, 100, "absent")),
                 new DescriptorChange(view(2, 100, "taken"), null)))
         .allMatch(reads::areInvalidatedBy);
     assertThat(
             List.of(
-                new DescriptorChange(view(2, 100, "taken"), view(2, 100, "taken").withOwner("ann")),
+                new DescriptorChange(
+                    view(2, 100, "taken"), view(2, 100, "taken").withOwner(Owner.named("ann"))),
                 new DescriptorChange(null, view(4, 100, "other")),
                 new DescriptorChange(null, view(4, 101, "absent"))))
         .noneMatch(reads::areInvalidatedBy);
@@ -86,7 +89,7 @@ final class CatalogSnapshotTest {
   void aChangeLeavesTheSnapshotBeforeAsItWas() {
     CatalogSnapshot before =
         CatalogSnapshot.empty()
-            .with(new SchemaDescriptor(100, 5, "a", "root", 1))
+            .with(new SchemaDescriptor(100, 5, "a", Owner.named("root"), 1))
             .with(view(1, 100, "v"));
     CatalogSnapshot after = before.withoutRelation(1).withVersion(7);
     assertThat(before.table(5, "a", "v")).isPresent();

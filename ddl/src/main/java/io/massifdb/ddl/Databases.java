@@ -6,6 +6,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseLimits;
 import io.massifdb.catalog.descriptor.DefaultSetting;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.ddl.role.LoginOptions;
 import io.massifdb.ddl.role.Owners;
@@ -40,7 +41,7 @@ public final class Databases {
         yield SchemaChange.of(context.catalog().with(database.withName(last(newName))));
       }
       case AlterAction.SetOwner(var owner) -> {
-        String newOwner = Owners.newOwner(owner, context);
+        Owner newOwner = Owners.newOwner(owner, context);
         yield SchemaChange.of(context.catalog().with(database.withOwner(newOwner)));
       }
       case AlterAction.SetLimits(var options) -> {

@@ -8,6 +8,7 @@ import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -144,7 +145,7 @@ public record DdlContext(
     return schema;
   }
 
-  public void requireOwner(String kind, String name, String owner) {
+  public void requireOwner(String kind, String name, Owner owner) {
     if (!rights().owns(owner)) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE, "must be owner of " + kind + " " + name);
@@ -205,7 +206,10 @@ public record DdlContext(
     requireOnDatabase("temporary");
     CatalogSnapshot with = catalog;
     if (catalog.schema(databaseId, schemaName).isEmpty()) {
-      with = catalog.with(new SchemaDescriptor(newId.getAsLong(), databaseId, schemaName, user, 1));
+      with =
+          catalog.with(
+              new SchemaDescriptor(
+                  newId.getAsLong(), databaseId, schemaName, Owner.named(user), 1));
     }
     List<String> path = new ArrayList<>(searchPath);
     if (!path.contains(schemaName)) {

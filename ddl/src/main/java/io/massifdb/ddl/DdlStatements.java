@@ -6,6 +6,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseLimits;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -221,7 +222,7 @@ public final class DdlStatements {
                 name,
                 columns,
                 statement.querySql(),
-                context.user())
+                Owner.named(context.user()))
             .withVersion(existing.map(Relation::version).orElse(0L) + 1)
             .withProperties(withOptions(TableProperties.NONE, statement));
     view = Definitions.resolved(view, context);
@@ -308,7 +309,11 @@ public final class DdlStatements {
             .catalog()
             .with(
                 new SchemaDescriptor(
-                    context.newId().getAsLong(), context.databaseId(), name, owner, 1)));
+                    context.newId().getAsLong(),
+                    context.databaseId(),
+                    name,
+                    Owner.named(owner),
+                    1)));
   }
 
   public static SchemaChange createDatabase(
@@ -324,14 +329,14 @@ public final class DdlStatements {
         context
             .catalog()
             .with(
-                new DatabaseDescriptor(id, name, owner, 0)
+                new DatabaseDescriptor(id, name, Owner.named(owner), 0)
                     .withLimits(LoginOptions.limits(statement.options(), DatabaseLimits.NONE)))
             .with(
                 new SchemaDescriptor(
                     context.newId().getAsLong(),
                     id,
                     "public",
-                    RoleDescriptor.DATABASE_OWNER,
+                    Owner.named(RoleDescriptor.DATABASE_OWNER),
                     Privilege.OF_PUBLIC_SCHEMA,
                     1)));
   }

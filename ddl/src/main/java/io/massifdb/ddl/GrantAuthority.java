@@ -1,5 +1,6 @@
 package io.massifdb.ddl;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.privilege.Privilege;
 import java.util.List;
 import java.util.Set;
@@ -8,7 +9,7 @@ import java.util.Set;
 @FunctionalInterface
 public interface GrantAuthority {
   /** An object with the privileges that are held on it. */
-  record Target(String kind, String name, String owner, List<Privilege> held) {}
+  record Target(String kind, String name, Owner owner, List<Privilege> held) {}
 
   /** A privilege on a column, or on the whole object if {@code columnId} is 0. */
   record Wanted(String name, int columnId) {}

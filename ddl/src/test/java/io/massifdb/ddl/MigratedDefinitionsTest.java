@@ -7,6 +7,7 @@ import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -21,9 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MigratedDefinitionsTest {
   private static final CatalogSnapshot CATALOG =
       CatalogSnapshot.empty()
-          .with(new DatabaseDescriptor(1, "test", "postgres", 1))
-          .with(new SchemaDescriptor(2, 1, "public", "postgres", 1))
-          .with(new SchemaDescriptor(3, 1, "app", "postgres", 1))
+          .with(new DatabaseDescriptor(1, "test", Owner.named("postgres"), 1))
+          .with(new SchemaDescriptor(2, 1, "public", Owner.named("postgres"), 1))
+          .with(new SchemaDescriptor(3, 1, "app", Owner.named("postgres"), 1))
           .with(view(10, 2, "t", "SELECT 1"))
           .with(view(11, 3, "t", "SELECT 1"))
           .with(view(12, 2, "shared", "SELECT 1"));
@@ -58,6 +59,6 @@ class MigratedDefinitionsTest {
         name,
         List.of(ColumnDescriptor.of(1, "a", SqlType.INT4, true)),
         query,
-        "postgres");
+        Owner.named("postgres"));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.Expression;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.Test;
 class ReplacedViewTest {
   private static final CatalogSnapshot EMPTY =
       CatalogSnapshot.empty()
-          .with(new DatabaseDescriptor(1, "test", "postgres", 1))
-          .with(new SchemaDescriptor(2, 1, "public", "postgres", 1));
+          .with(new DatabaseDescriptor(1, "test", Owner.named("postgres"), 1))
+          .with(new SchemaDescriptor(2, 1, "public", Owner.named("postgres"), 1));
 
   @Test
   void aViewThatStaysTheSameChangesNothing() {

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -63,8 +64,8 @@ public final class QueryHarness {
   private final AtomicLong rowIds = new AtomicLong();
   private CatalogSnapshot catalog =
       CatalogSnapshot.empty()
-          .with(new DatabaseDescriptor(DATABASE, "test", "postgres", 1))
-          .with(new SchemaDescriptor(2, DATABASE, "public", "postgres", 1));
+          .with(new DatabaseDescriptor(DATABASE, "test", Owner.named("postgres"), 1))
+          .with(new SchemaDescriptor(2, DATABASE, "public", Owner.named("postgres"), 1));
   private long nextId = 20_000;
   private Statistics statistics = Statistics.UNKNOWN;
   private PlannerSettings settings = PlannerSettings.DEFAULT;
@@ -292,7 +293,7 @@ public final class QueryHarness {
                 name,
                 columns,
                 index(1, name + "_pkey", true, keyIds),
-                "postgres")
+                Owner.named("postgres"))
             .withIndexes(unique)
             .withChecks(checks);
     catalog = catalog.with(table);

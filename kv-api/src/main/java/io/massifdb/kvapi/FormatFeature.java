@@ -49,8 +49,14 @@ public enum FormatFeature {
   REVOCABLE_DEFAULTS(7),
   /// A domain over a domain names its base.
   BASE_DOMAINS(7),
-  /// Any field of a descriptor with a number from 1000 on.
-  DESCRIPTOR_FIELDS_FROM_1000(7);
+  /// Any field of a descriptor with a number from 1000 to 1999.
+  DESCRIPTOR_FIELDS_FROM_1000(7),
+  /// Databases, schemas, relations, publications and text search objects store their owner's id.
+  DESCRIPTOR_OWNERS_BY_ID(8),
+  /// An index keeps the names of its columns when the table's columns are renamed.
+  INDEX_COLUMN_NAMES(8),
+  /// Any field of a descriptor with a number from 2000 on.
+  DESCRIPTOR_FIELDS_FROM_2000(8);
 
   private final int version;
 

@@ -38,7 +38,8 @@ final class AccessCodec {
       message.setZone(ZoneCodec.encode(database.zone()));
     }
     return message
-        .setOwner(database.owner())
+        .setOwner(database.owner().storedName())
+        .setOwnerId(database.owner().roleId())
         .addAllPrivileges(encodeGrants(database.privileges()))
         .addAllSettings(encodeSettings(database.settings()))
         .addAllDefaultPrivileges(map(database.defaultPrivileges(), AccessCodec::encodeDefaults))
@@ -58,7 +59,7 @@ final class AccessCodec {
     return new DatabaseDescriptor(
         stored.getId(),
         stored.getName(),
-        database.getOwner(),
+        new Owner(database.getOwnerId(), database.getOwner()),
         decodeGrants(database.getPrivilegesList()),
         stored.getVersion(),
         decodeSettings(database.getSettingsList()),
@@ -119,7 +120,8 @@ final class AccessCodec {
                         .setOwnerId(it.ownerId())
                         .build()))
         .setDatabaseId(schema.databaseId())
-        .setOwner(schema.owner())
+        .setOwner(schema.owner().storedName())
+        .setOwnerId(schema.owner().roleId())
         .addAllPrivileges(encodeGrants(schema.privileges()))
         .build();
   }
@@ -130,7 +132,7 @@ final class AccessCodec {
         stored.getId(),
         schema.getDatabaseId(),
         stored.getName(),
-        schema.getOwner(),
+        new Owner(schema.getOwnerId(), schema.getOwner()),
         decodeGrants(schema.getPrivilegesList()),
         stored.getVersion(),
         map(

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 public record DatabaseDescriptor(
     long id,
     String name,
-    String owner,
+    Owner owner,
     List<Privilege> privileges,
     long version,
     List<DefaultSetting> settings,
@@ -45,7 +45,7 @@ public record DatabaseDescriptor(
   }
 
   /// A database on which nothing was granted: everybody may connect and make temporary tables.
-  public DatabaseDescriptor(long id, String name, String owner, long version) {
+  public DatabaseDescriptor(long id, String name, Owner owner, long version) {
     this(
         id,
         name,
@@ -62,7 +62,7 @@ public record DatabaseDescriptor(
         LanguagePrivileges.INITIAL);
   }
 
-  public DatabaseDescriptor withOwner(String newOwner) {
+  public DatabaseDescriptor withOwner(Owner newOwner) {
     return edit(copy -> {
       copy.owner = newOwner;
       copy.version = version + 1;
@@ -153,7 +153,7 @@ public record DatabaseDescriptor(
   private static final class Builder {
     long id;
     String name;
-    String owner;
+    Owner owner;
     List<Privilege> privileges;
     long version;
     List<DefaultSetting> settings;

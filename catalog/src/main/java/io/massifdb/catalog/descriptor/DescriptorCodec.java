@@ -76,7 +76,8 @@ public final class DescriptorCodec {
     return Sequence.newBuilder()
         .setDatabaseId(sequence.databaseId())
         .setSchemaId(sequence.schemaId())
-        .setOwner(sequence.owner())
+        .setOwner(sequence.owner().storedName())
+        .setOwnerId(sequence.owner().roleId())
         .addAllPrivileges(AccessCodec.encodeGrants(sequence.privileges()))
         .setStart(sequence.start())
         .setIncrement(sequence.increment())
@@ -105,7 +106,7 @@ public final class DescriptorCodec {
         sequence.getOwnerTableId(),
         sequence.getOwnerColumnId(),
         stored.getVersion(),
-        sequence.getOwner(),
+        new Owner(sequence.getOwnerId(), sequence.getOwner()),
         AccessCodec.decodeGrants(sequence.getPrivilegesList()));
   }
 

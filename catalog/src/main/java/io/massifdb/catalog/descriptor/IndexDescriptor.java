@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param nullsNotDistinct UNIQUE NULLS NOT DISTINCT
 /// @param predicateChanged whether a routine behind the predicate has changed since the index was
 ///   built, so that a row outside the predicate may have an entry
+/// @param originalColumnNames what its keys and included columns were called before a column of the
+///   partitioned table was renamed; empty if none was renamed
 public record IndexDescriptor(
     int id,
     long oid,
@@ -39,7 +41,8 @@ public record IndexDescriptor(
     ForeignKey.Timing timing,
     boolean nullsNotDistinct,
     @Nullable IndexMethod method,
-    boolean predicateChanged) {
+    boolean predicateChanged,
+    List<String> originalColumnNames) {
 
   /// What a view has in place of a primary index: no column.
   public static final IndexDescriptor NONE =
@@ -132,7 +135,8 @@ public record IndexDescriptor(
         timing,
         nullsNotDistinct,
         null,
-        false);
+        false,
+        List.of());
   }
 
   public IndexDescriptor {
@@ -140,6 +144,7 @@ public record IndexDescriptor(
     requireNonNull(state);
     columns = List.copyOf(columns);
     storedColumnIds = List.copyOf(storedColumnIds);
+    originalColumnNames = List.copyOf(originalColumnNames);
   }
 
   /// The ids of the key columns, in key order.
@@ -206,6 +211,10 @@ public record IndexDescriptor(
     return edit(copy -> copy.predicateChanged = changed);
   }
 
+  public IndexDescriptor withOriginalColumnNames(List<String> names) {
+    return edit(copy -> copy.originalColumnNames = names);
+  }
+
   public IndexDescriptor withNullsNotDistinct(boolean notDistinct) {
     return edit(copy -> copy.nullsNotDistinct = notDistinct);
   }
@@ -255,6 +264,7 @@ public record IndexDescriptor(
     boolean nullsNotDistinct;
     @Nullable IndexMethod method;
     boolean predicateChanged;
+    List<String> originalColumnNames;
 
     Builder(IndexDescriptor from) {
       id = from.id;
@@ -272,6 +282,7 @@ public record IndexDescriptor(
       nullsNotDistinct = from.nullsNotDistinct;
       method = from.method;
       predicateChanged = from.predicateChanged;
+      originalColumnNames = from.originalColumnNames;
     }
 
     IndexDescriptor build() {
@@ -290,7 +301,8 @@ public record IndexDescriptor(
           timing,
           nullsNotDistinct,
           method,
-          predicateChanged);
+          predicateChanged,
+          originalColumnNames);
     }
   }
 }

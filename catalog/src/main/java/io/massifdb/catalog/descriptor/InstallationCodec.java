@@ -44,7 +44,8 @@ final class InstallationCodec {
               .setNumber(Math.toIntExact(each.oid()))
               .setName(each.name())
               .setSchemaId(each.schemaId())
-              .setOwner(each.owner());
+              .setOwner(each.owner().storedName())
+              .setOwnerId(each.owner().roleId());
       Optional.ofNullable(each.header().comment()).ifPresent(message::setComment);
       switch (each) {
         case DefinedConfiguration it ->
@@ -99,7 +100,7 @@ final class InstallationCodec {
         message.getNumber(),
         message.getName(),
         message.getSchemaId(),
-        message.getOwner(),
+        new Owner(message.getOwnerId(), message.getOwner()),
         message.hasComment() ? message.getComment() : null);
   }
 

@@ -58,7 +58,7 @@ final class LegacyDescriptors {
         in.readLong(),
         in.readLong(),
         requiredText(in),
-        requiredText(in),
+        Owner.named(requiredText(in)),
         list(LegacyDescriptors::readPrivilege, in),
         in.readLong());
   }
@@ -73,7 +73,7 @@ final class LegacyDescriptors {
     return new DatabaseDescriptor(
         id,
         name,
-        owner,
+        Owner.named(owner),
         privileges,
         version,
         LegacyLoginAttributes.settings(stored),
@@ -143,7 +143,7 @@ final class LegacyDescriptors {
         in.readInt(),
         in.readLong(),
         text(in),
-        requiredText(in),
+        Owner.named(requiredText(in)),
         readProperties(in));
   }
 
@@ -220,7 +220,7 @@ final class LegacyDescriptors {
         in.readLong(),
         in.readInt(),
         in.readLong(),
-        requiredText(in),
+        Owner.named(requiredText(in)),
         list(LegacyDescriptors::readPrivilege, in));
   }
 

@@ -29,7 +29,7 @@ final class LegacyTypes {
         requiredText(in),
         readType(in),
         in.readLong(),
-        requiredText(in));
+        Owner.named(requiredText(in)));
   }
 
   static SqlType readType(DataInputStream in) throws IOException {

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 public record Publication(
     long id,
     String name,
-    String owner,
+    Owner owner,
     boolean allTables,
     Set<Action> actions,
     List<InSchema> schemas,
@@ -23,7 +23,7 @@ public record Publication(
   public Publication(
       long id,
       String name,
-      String owner,
+      Owner owner,
       boolean allTables,
       Set<Action> actions,
       List<InSchema> schemas) {
@@ -54,7 +54,7 @@ public record Publication(
     return new Publication(id, newName, owner, allTables, actions, schemas, viaRoot);
   }
 
-  public Publication withOwner(String newOwner) {
+  public Publication withOwner(Owner newOwner) {
     return new Publication(id, name, newOwner, allTables, actions, schemas, viaRoot);
   }
 

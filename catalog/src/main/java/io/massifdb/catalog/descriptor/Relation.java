@@ -8,7 +8,7 @@ public sealed interface Relation extends Descriptor
 
   long schemaId();
 
-  String owner();
+  Owner owner();
 
   /// What messages call it, as `materialized view`.
   default String kindName() {
@@ -26,7 +26,7 @@ public sealed interface Relation extends Descriptor
   }
 
   /// The same object under another owner.
-  default Relation ownedBy(String role) {
+  default Relation ownedBy(Owner role) {
     return switch (this) {
       case TableDescriptor table -> table.withOwner(role).withVersion(table.version() + 1);
       case SequenceDescriptor sequence -> sequence.withOwner(role);

@@ -15,7 +15,8 @@ final class ReplicationCodec {
         CatalogProto.Publication.newBuilder()
             .setId(publication.id())
             .setName(publication.name())
-            .setOwner(publication.owner())
+            .setOwner(publication.owner().storedName())
+            .setOwnerId(publication.owner().roleId())
             .setAllTables(publication.allTables())
             .setViaRoot(publication.viaRoot());
     for (Publication.Action action : publication.actions()) {
@@ -31,7 +32,7 @@ final class ReplicationCodec {
     return new Publication(
         message.getId(),
         message.getName(),
-        message.getOwner(),
+        new Owner(message.getOwnerId(), message.getOwner()),
         message.getAllTables(),
         Set.copyOf(map(message.getActionsList(), it -> Publication.Action.valueOf(it.name()))),
         map(message.getSchemasList(), it -> new Publication.InSchema(it.getId(), it.getSchemaId())),

@@ -21,7 +21,8 @@ final class RoutineCodec {
         Routine.newBuilder()
             .setDatabaseId(routine.databaseId())
             .setSchemaId(routine.schemaId())
-            .setOwner(routine.owner())
+            .setOwner(routine.owner().storedName())
+            .setOwnerId(routine.owner().roleId())
             .addAllPrivileges(AccessCodec.encodeGrants(routine.privileges()))
             .setKind(Routine.Kind.valueOf(routine.kind().name()))
             .addAllParameters(map(routine.parameters(), RoutineCodec::encode))
@@ -53,7 +54,7 @@ final class RoutineCodec {
         routine.getSchemaId(),
         stored.getName(),
         stored.getVersion(),
-        routine.getOwner(),
+        new Owner(routine.getOwnerId(), routine.getOwner()),
         AccessCodec.decodeGrants(routine.getPrivilegesList()),
         RoutineDescriptor.Kind.valueOf(routine.getKind().name()),
         map(routine.getParametersList(), RoutineCodec::decode),

@@ -24,7 +24,7 @@ public record RoutineDescriptor(
     long schemaId,
     String name,
     long version,
-    String owner,
+    Owner owner,
     List<Privilege> privileges,
     Kind kind,
     List<RoutineParameter> parameters,
@@ -141,7 +141,7 @@ public record RoutineDescriptor(
         comment);
   }
 
-  public RoutineDescriptor withOwner(String newOwner) {
+  public RoutineDescriptor withOwner(Owner newOwner) {
     return with(newOwner, privileges, options, comment);
   }
 
@@ -158,7 +158,7 @@ public record RoutineDescriptor(
   }
 
   private RoutineDescriptor with(
-      String newOwner, List<Privilege> granted, RoutineOptions newOptions, @Nullable String text) {
+      Owner newOwner, List<Privilege> granted, RoutineOptions newOptions, @Nullable String text) {
     return new RoutineDescriptor(
         id,
         databaseId,

@@ -12,7 +12,7 @@ public record SchemaDescriptor(
     long id,
     long databaseId,
     String name,
-    String owner,
+    Owner owner,
     List<Privilege> privileges,
     long version,
     List<DefinedCollation> collations)
@@ -28,14 +28,14 @@ public record SchemaDescriptor(
       long id,
       long databaseId,
       String name,
-      String owner,
+      Owner owner,
       List<Privilege> privileges,
       long version) {
     this(id, databaseId, name, owner, privileges, version, List.of());
   }
 
   /// A schema on which nothing was granted.
-  public SchemaDescriptor(long id, long databaseId, String name, String owner, long version) {
+  public SchemaDescriptor(long id, long databaseId, String name, Owner owner, long version) {
     this(id, databaseId, name, owner, List.of(), version);
   }
 
@@ -49,7 +49,7 @@ public record SchemaDescriptor(
         id, databaseId, newName, owner, privileges, version + 1, collations);
   }
 
-  public SchemaDescriptor withOwner(String newOwner) {
+  public SchemaDescriptor withOwner(Owner newOwner) {
     return new SchemaDescriptor(
         id, databaseId, name, newOwner, privileges, version + 1, collations);
   }

@@ -25,7 +25,7 @@ public record SequenceDescriptor(
     long ownerTableId,
     int ownerColumnId,
     long version,
-    String owner,
+    Owner owner,
     List<Privilege> privileges)
     implements Relation {
 
@@ -53,7 +53,7 @@ public record SequenceDescriptor(
       long ownerTableId,
       int ownerColumnId,
       long version,
-      String owner) {
+      Owner owner) {
     this(
         id,
         databaseId,
@@ -81,7 +81,7 @@ public record SequenceDescriptor(
 
   /// What CREATE SEQUENCE without options makes.
   public static SequenceDescriptor ascending(
-      long id, long databaseId, long schemaId, String name, String owner) {
+      long id, long databaseId, long schemaId, String name, Owner owner) {
     return new SequenceDescriptor(
         id, databaseId, schemaId, name, 1, 1, 1, Long.MAX_VALUE, 0, false, 0, 0, 1, owner);
   }
@@ -112,7 +112,7 @@ public record SequenceDescriptor(
     });
   }
 
-  public SequenceDescriptor withOwner(String newOwner) {
+  public SequenceDescriptor withOwner(Owner newOwner) {
     return edit(copy -> {
       copy.version = version + 1;
       copy.owner = newOwner;
@@ -144,7 +144,7 @@ public record SequenceDescriptor(
     long ownerTableId;
     int ownerColumnId;
     long version;
-    String owner;
+    Owner owner;
     List<Privilege> privileges;
 
     Builder(SequenceDescriptor from) {

@@ -22,7 +22,8 @@ final class TableCodec {
         Table.newBuilder()
             .setDatabaseId(table.databaseId())
             .setSchemaId(table.schemaId())
-            .setOwner(table.owner())
+            .setOwner(table.owner().storedName())
+            .setOwnerId(table.owner().roleId())
             .addAllPrivileges(AccessCodec.encodeGrants(properties.privileges()))
             .setKind(Table.Kind.valueOf(table.kind().name()))
             .addAllColumns(map(table.columns(), TableCodec::encodeColumn))
@@ -78,7 +79,7 @@ final class TableCodec {
         table.getNextIndexId(),
         stored.getVersion(),
         table.hasViewSql() ? table.getViewSql() : null,
-        table.getOwner(),
+        new Owner(table.getOwnerId(), table.getOwner()),
         new TableProperties(
             TableProperties.OnCommit.valueOf(table.getOnCommit().name()),
             table.getPopulated(),
@@ -140,7 +141,8 @@ final class TableCodec {
             .setPrimaryKey(index.primaryKey())
             .setTiming(Reference.Timing.valueOf(index.timing().name()))
             .setNullsNotDistinct(index.nullsNotDistinct())
-            .setPredicateChanged(index.predicateChanged());
+            .setPredicateChanged(index.predicateChanged())
+            .addAllOriginalColumnNames(index.originalColumnNames());
     for (IndexColumn key : index.columns()) {
       message
           .addColumnsBuilder()
@@ -185,7 +187,8 @@ final class TableCodec {
         ForeignKey.Timing.valueOf(index.getTiming().name()),
         index.getNullsNotDistinct(),
         index.hasAccess() ? decodeMethod(index.getAccess()) : null,
-        index.getPredicateChanged());
+        index.getPredicateChanged(),
+        index.getOriginalColumnNamesList());
   }
 
   private static IndexMethod decodeMethod(IndexAccess access) {

@@ -42,7 +42,7 @@ public record TableDescriptor(
     int nextIndexId,
     long version,
     @Nullable String viewSql,
-    String owner,
+    Owner owner,
     TableProperties properties)
     implements Relation {
 
@@ -97,7 +97,7 @@ public record TableDescriptor(
       String name,
       List<ColumnDescriptor> columns,
       IndexDescriptor primary,
-      String owner) {
+      Owner owner) {
     int nextColumnId = columns.stream().mapToInt(ColumnDescriptor::id).max().orElse(0) + 1;
     return new TableDescriptor(
         id,
@@ -126,7 +126,7 @@ public record TableDescriptor(
       String name,
       List<ColumnDescriptor> columns,
       String viewSql,
-      String owner) {
+      Owner owner) {
     return new TableDescriptor(
         id,
         databaseId,
@@ -297,7 +297,7 @@ public record TableDescriptor(
     return edit(copy -> copy.name = newName);
   }
 
-  public TableDescriptor withOwner(String newOwner) {
+  public TableDescriptor withOwner(Owner newOwner) {
     return edit(copy -> copy.owner = newOwner);
   }
 
@@ -478,7 +478,7 @@ public record TableDescriptor(
     int nextIndexId;
     long version;
     @Nullable String viewSql;
-    String owner;
+    Owner owner;
     TableProperties properties;
 
     Builder(TableDescriptor from) {

@@ -31,7 +31,8 @@ final class TypeCodec {
     return message
         .setDatabaseId(type.databaseId())
         .setSchemaId(type.schemaId())
-        .setOwner(type.owner())
+        .setOwner(type.owner().storedName())
+        .setOwnerId(type.owner().roleId())
         .setBaseDomainId(type.baseDomainId())
         .setType(encodeType(type.type()))
         .build();
@@ -46,7 +47,7 @@ final class TypeCodec {
         stored.getName(),
         decodeType(type.getType()),
         stored.getVersion(),
-        type.getOwner(),
+        new Owner(type.getOwnerId(), type.getOwner()),
         type.hasUsage()
             ? AccessCodec.decodeGrants(type.getUsage().getPrivilegesList())
             : Privilege.USAGE_FOR_ALL,

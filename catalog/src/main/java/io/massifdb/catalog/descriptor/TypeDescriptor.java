@@ -26,7 +26,7 @@ public record TypeDescriptor(
     String name,
     SqlType type,
     long version,
-    String owner,
+    Owner owner,
     List<Privilege> privileges,
     long baseDomainId)
     implements Relation {
@@ -48,7 +48,7 @@ public record TypeDescriptor(
       String name,
       SqlType type,
       long version,
-      String owner) {
+      Owner owner) {
     this(id, databaseId, schemaId, name, type, version, owner, Privilege.USAGE_FOR_ALL, 0);
   }
 
@@ -80,7 +80,7 @@ public record TypeDescriptor(
     return domain != null ? domain.arrayOid() : type.arrayOid();
   }
 
-  public TypeDescriptor with(String newName, long newSchemaId, SqlType newType, String newOwner) {
+  public TypeDescriptor with(String newName, long newSchemaId, SqlType newType, Owner newOwner) {
     return new TypeDescriptor(
         id,
         databaseId,

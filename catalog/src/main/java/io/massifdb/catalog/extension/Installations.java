@@ -1,5 +1,6 @@
 package io.massifdb.catalog.extension;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.search.Dictionary;
@@ -62,7 +63,7 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
     return new Installations(extensions, all);
   }
 
-  public Installations withOwners(UnaryOperator<String> change) {
+  public Installations withOwners(UnaryOperator<Owner> change) {
     return new Installations(
         extensions, Each.map(searchObjects, it -> it.withOwner(change.apply(it.owner()))));
   }

@@ -2,7 +2,7 @@ package io.massifdb.catalog.extension;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.expression.extension.Extension;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +16,9 @@ public record InstalledExtension(
     return new InstalledExtension(extension, schemaId, comment, roleId);
   }
 
-  /// The owner's name; empty if the role is gone.
-  public String owner(CatalogSnapshot catalog, long databaseId) {
+  public Owner owner(CatalogSnapshot catalog, long databaseId) {
     return ownerId == 0
-        ? catalog.database(databaseId).map(DatabaseDescriptor::owner).orElse("")
-        : catalog.role(ownerId).map(RoleDescriptor::name).orElse("");
+        ? catalog.database(databaseId).map(DatabaseDescriptor::owner).orElse(Owner.NOBODY)
+        : Owner.ofRole(ownerId);
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.catalog.extension;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.expression.type.TypeKind;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +34,12 @@ public sealed interface SearchObject permits DefinedConfiguration, DefinedDictio
   }
 
   /// What both kinds have.
-  record Header(long oid, String name, long schemaId, String owner, @Nullable String comment) {
+  record Header(long oid, String name, long schemaId, Owner owner, @Nullable String comment) {
     public Header withName(long newSchemaId, String newName) {
       return new Header(oid, newName, newSchemaId, owner, comment);
     }
 
-    public Header withOwner(String newOwner) {
+    public Header withOwner(Owner newOwner) {
       return new Header(oid, name, schemaId, newOwner, comment);
     }
 
@@ -65,11 +66,11 @@ public sealed interface SearchObject permits DefinedConfiguration, DefinedDictio
     return header().schemaId();
   }
 
-  default String owner() {
+  default Owner owner() {
     return header().owner();
   }
 
-  default SearchObject withOwner(String newOwner) {
+  default SearchObject withOwner(Owner newOwner) {
     return with(header().withOwner(newOwner));
   }
 

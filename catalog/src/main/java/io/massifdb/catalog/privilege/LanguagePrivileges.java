@@ -1,6 +1,6 @@
 package io.massifdb.catalog.privilege;
 
-import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import java.util.Collections;
 import java.util.List;
@@ -21,8 +21,8 @@ public record LanguagePrivileges(Map<String, List<Privilege>> changed) {
   }
 
   /// Languages belong to the first superuser.
-  public static String owner(CatalogSnapshot catalog) {
-    return catalog.role(RoleDescriptor.BOOTSTRAP_ID).map(RoleDescriptor::name).orElse("");
+  public static Owner owner() {
+    return Owner.ofRole(RoleDescriptor.BOOTSTRAP_ID);
   }
 
   public List<Privilege> of(String language) {

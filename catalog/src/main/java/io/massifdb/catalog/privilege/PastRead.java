@@ -1,8 +1,8 @@
 package io.massifdb.catalog.privilege;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import java.util.Objects;
@@ -15,8 +15,6 @@ import java.util.Objects;
 /// @param reader today's rights of the session's role. A view or a SECURITY DEFINER routine does
 ///   not replace it, because their owners have not chosen to read the past
 public record PastRead(Rights reader, Source source) {
-  /// The owner of a dropped object whose role was dropped too. No role can have this name.
-  private static final String NOBODY = "";
 
   /// Reads the catalog's history.
   public interface Source {
@@ -31,7 +29,7 @@ public record PastRead(Rights reader, Source source) {
     return reader.catalog().version() > source.then().version();
   }
 
-  /// The newest version of the relation, with its owner under today's name.
+  /// The newest version of the relation.
   Relation newest(Relation relation) {
     return hasCatalogChanged()
         ? reader.catalog().relation(relation.id()).orElseGet(() -> dropped(relation))
@@ -41,10 +39,8 @@ public record PastRead(Rights reader, Source source) {
   private Relation dropped(Relation relation) {
     CatalogSnapshot last = reader.isUnrestricted() ? source.then() : source.beforeDropOf(relation);
     Relation found = last.relation(relation.id()).orElse(relation);
-    RoleDescriptor owner = last.role(found.owner()).orElse(null);
-    return owner == null
-        ? found
-        : found.ownedBy(reader.catalog().role(owner.id()).map(RoleDescriptor::name).orElse(NOBODY));
+    // Another role may have taken the name since.
+    return found.ownedBy(found.owner().byId(last));
   }
 
   /// Whether the relation is still what it was, or else the reader owns it.
@@ -76,7 +72,7 @@ public record PastRead(Rights reader, Source source) {
       return true;
     }
     CatalogSnapshot then = source.then();
-    return Rights.of(then, then.role(role.id()).map(RoleDescriptor::name).orElse(NOBODY), false)
+    return Rights.of(then, Owner.ofRole(role.id()).name(then), false)
         .mayOnColumn("select", then.table(table.id()).orElse(table), columnId);
   }
 }

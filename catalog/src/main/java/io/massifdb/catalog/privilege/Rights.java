@@ -3,6 +3,7 @@ package io.massifdb.catalog.privilege;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -81,8 +82,8 @@ public final class Rights {
 
   /// The rights with which a view of this owner reads for this user. An owner without a role lends
   /// no rights beyond its own objects, but does not restrict a superuser either.
-  public Rights ofViewOwner(String owner) {
-    return of(catalog, owner, unrestricted).reading(past);
+  public Rights ofViewOwner(Owner owner) {
+    return of(catalog, owner.name(catalog), unrestricted).reading(past);
   }
 
   /// The version of the relation whose owner, privileges and policies apply.
@@ -162,16 +163,16 @@ public final class Rights {
   }
 
   /// Whether the user is this owner or has his rights.
-  public boolean owns(String owner) {
+  public boolean owns(Owner owner) {
     return unrestricted
-        || owner.equals(user)
-        || catalog.role(owner).filter(it -> inherited.contains(it.id())).isPresent();
+        || owner.isNamed(user)
+        || owner.role(catalog).filter(it -> inherited.contains(it.id())).isPresent();
   }
 
   /// Who has the rights of a schema's owner: that of its database, where it belongs to
   /// `pg_database_owner`.
-  public String owner(SchemaDescriptor schema) {
-    return schema.owner().equals(RoleDescriptor.DATABASE_OWNER)
+  public Owner owner(SchemaDescriptor schema) {
+    return schema.owner().is(RoleDescriptor.databaseOwner())
         ? catalog
             .database(schema.databaseId())
             .map(DatabaseDescriptor::owner)
@@ -208,7 +209,7 @@ public final class Rights {
   }
 
   /// Whether the user has a privilege on a whole object.
-  public boolean may(String privilege, String owner, List<Privilege> held) {
+  public boolean may(String privilege, Owner owner, List<Privilege> held) {
     return unrestricted
         || (owns(owner) && Privilege.ownerHas(privilege, held))
         || held.stream()
@@ -219,7 +220,7 @@ public final class Rights {
   }
 
   /// Whether the user may pass a privilege on.
-  public boolean mayGrant(String privilege, int columnId, String owner, List<Privilege> held) {
+  public boolean mayGrant(String privilege, int columnId, Owner owner, List<Privilege> held) {
     return owns(owner)
         || held.stream()
             .anyMatch(it ->

@@ -46,17 +46,31 @@ final class SampleDescriptors {
                 "v",
                 List.of(ColumnDescriptor.of(1, "a", SqlType.TEXT, true)),
                 "select 1",
-                "root")
+                Owner.named("root"))
             .withProperties(
                 TableProperties.NONE.withCheckOption(TableProperties.CheckOption.LOCAL)),
         table().asMaterializedView("select 2"),
         new SequenceDescriptor(
-            3, 5, 2200, "s", -4, -2, Long.MIN_VALUE, -1, 7, true, 20_000, 1, 6, "root", GRANTS),
-        new TypeDescriptor(30, 5, 2200, "mood", MOOD, 2, "root"),
-        new TypeDescriptor(32, 5, 2200, "flag", FLAG, 3, "root"),
-        new TypeDescriptor(34, 5, 2200, "pair", PAIR, 4, "root"),
-        new DatabaseDescriptor(6, "plain", "root", 1),
-        new DatabaseDescriptor(5, "db", "root", 2)
+            3,
+            5,
+            2200,
+            "s",
+            -4,
+            -2,
+            Long.MIN_VALUE,
+            -1,
+            7,
+            true,
+            20_000,
+            1,
+            6,
+            Owner.named("root"),
+            GRANTS),
+        new TypeDescriptor(30, 5, 2200, "mood", MOOD, 2, Owner.named("root")),
+        new TypeDescriptor(32, 5, 2200, "flag", FLAG, 3, Owner.named("root")),
+        new TypeDescriptor(34, 5, 2200, "pair", PAIR, 4, Owner.named("root")),
+        new DatabaseDescriptor(6, "plain", Owner.named("root"), 1),
+        new DatabaseDescriptor(5, "db", Owner.named("root"), 2)
             .withSettings(List.of(new DefaultSetting(5, "search_path", "a, b")))
             .withDefaultPrivileges(
                 List.of(new DefaultPrivileges(8, 10, 2200, DefaultPrivileges.Kind.TYPE, GRANTS)))
@@ -64,7 +78,7 @@ final class SampleDescriptors {
                 new UserCasts(
                     List.of(new UserCasts.UserCast(40, 30, 25, Casts.Context.ASSIGNMENT))))
             .withLimits(new DatabaseLimits(false, 3)),
-        new SchemaDescriptor(2200, 5, "public", "root", GRANTS, 4),
+        new SchemaDescriptor(2200, 5, "public", Owner.named("root"), GRANTS, 4),
         RoleDescriptor.superuser(10, "root"),
         new RoleDescriptor(
             12,
@@ -124,7 +138,7 @@ final class SampleDescriptors {
                 null)
             .withCondition("price > 0", 4)
             .withNullsNotDistinct(true);
-    return TableDescriptor.table(20_000, 5, 2200, "t", columns, primary, "root")
+    return TableDescriptor.table(20_000, 5, 2200, "t", columns, primary, Owner.named("root"))
         .withIndex(secondary)
         .withChecks(List.of(new CheckConstraint("positive", "price > 0", List.of(4))))
         .withForeignKey(

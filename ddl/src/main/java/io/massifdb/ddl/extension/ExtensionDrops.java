@@ -3,6 +3,7 @@ package io.massifdb.ddl.extension;
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
@@ -106,14 +107,15 @@ public final class ExtensionDrops {
   }
 
   /// DROP OWNED for the objects of text search.
-  public static CatalogSnapshot withoutOwner(String owner, boolean cascade, DdlContext given) {
+  public static CatalogSnapshot withoutOwner(
+      RoleDescriptor owner, boolean cascade, DdlContext given) {
     DdlContext context = given;
     // Configurations first, since they may have the owner's dictionaries.
     for (SearchObject each :
         given.database().installations().searchObjects().stream()
             .sorted(Comparator.comparing(SearchObject::kind))
             .toList()) {
-      if (each.owner().equals(owner)) {
+      if (each.owner().is(owner)) {
         context = context.with(without(each, cascade, context).catalog());
       }
     }

@@ -2,6 +2,7 @@ package io.massifdb.ddl.extension;
 
 import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.extension.DefinedConfiguration;
 import io.massifdb.catalog.extension.DefinedDictionary;
 import io.massifdb.catalog.extension.Installations;
@@ -66,7 +67,7 @@ public final class SearchObjects {
         Math.max(context.newId().getAsLong(), highest + 1),
         DdlContext.last(name),
         schema,
-        context.user(),
+        Owner.named(context.user()),
         null);
   }
 
@@ -139,7 +140,7 @@ public final class SearchObjects {
           case ExtensionChange.SetOwner it -> {
             String owner = context.roleName(it.owner());
             context.requireMember(owner);
-            yield old.withOwner(owner);
+            yield old.withOwner(Owner.named(owner));
           }
           case ExtensionChange.SetOptions it -> withOptions((DefinedDictionary) old, it.options());
           case ExtensionChange.MappingChange it ->

@@ -116,7 +116,7 @@ public final class DefaultGrants {
           || relation.databaseId() != databaseId) {
         continue;
       }
-      Optional<RoleDescriptor> owner = after.role(relation.owner());
+      Optional<RoleDescriptor> owner = relation.owner().role(after);
       if (owner.isPresent() && relation instanceof TableDescriptor table) {
         List<Privilege> granted = granted(database, owner.get(), table.schemaId(), Kind.TABLE);
         if (!granted.isEmpty()) {
@@ -153,7 +153,7 @@ public final class DefaultGrants {
           || schema.databaseId() != database.id()) {
         continue;
       }
-      Optional<RoleDescriptor> owner = after.role(schema.owner());
+      Optional<RoleDescriptor> owner = schema.owner().role(after);
       if (!CatalogNames.isTemporary(schema.name()) && owner.isPresent()) {
         result = result.with(schema.withPrivileges(granted(database, owner.get(), 0, Kind.SCHEMA)));
       }

@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -95,7 +96,12 @@ public final class Grants {
     return grants
         .held(
             new Held(
-                statement.objectKind(), owner, owner, everywhere ? owner : "", held, List.of()),
+                statement.objectKind(),
+                owner,
+                Owner.named(owner),
+                everywhere ? Owner.named(owner) : Owner.NOBODY,
+                held,
+                List.of()),
             grants.wanted(known, null))
         .privileges();
   }
@@ -194,7 +200,7 @@ public final class Grants {
             new Held(
                 "language",
                 language,
-                LanguagePrivileges.owner(now.catalog()),
+                LanguagePrivileges.owner(),
                 database.languages().of(language)),
             wanted(List.of("usage"), null));
     return held.change(
@@ -297,11 +303,11 @@ public final class Grants {
   private record Held(
       String kind,
       String name,
-      String owner,
-      String holder,
+      Owner owner,
+      Owner holder,
       List<Privilege> privileges,
       List<SchemaChange.Notice> notices) {
-    Held(String kind, String name, String owner, List<Privilege> privileges) {
+    Held(String kind, String name, Owner owner, List<Privilege> privileges) {
       this(kind, name, owner, owner, privileges, List.of());
     }
 
@@ -378,9 +384,9 @@ public final class Grants {
       boolean ofOwner =
           !statement.optionOnly()
               && permit.grantorId() == Privilege.PUBLIC
-              && context
-                  .catalog()
-                  .role(before.holder())
+              && before
+                  .holder()
+                  .role(context.catalog())
                   .filter(it -> it.id() == roleId)
                   .isPresent();
       boolean revocable = ofOwner && areDefaultsRevocable(context);

@@ -5,6 +5,7 @@ import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -32,10 +33,13 @@ public final class OwnerGrants {
     for (DescriptorChange each : after.changesSince(before)) {
       Descriptor old = each.before();
       Descriptor now = each.after();
-      if (old != null && now != null && !owner(old).equals(owner(now))) {
+      if (old != null
+          && now != null
+          && !owner(old).equals(owner(now))
+          && !owner(old).byId(before).equals(owner(now).byId(after))) {
         Set<Long> owners = new HashSet<>();
-        before.role(owner(old)).ifPresent(it -> owners.add(it.id()));
-        RoleDescriptor heir = after.role(owner(now)).orElse(null);
+        owner(old).role(before).ifPresent(it -> owners.add(it.id()));
+        RoleDescriptor heir = owner(now).role(after).orElse(null);
         if (heir != null) {
           owners.add(heir.id());
         }
@@ -71,12 +75,12 @@ public final class OwnerGrants {
     return Each.filter(moved, it -> !regained.contains(it));
   }
 
-  private static String owner(Descriptor object) {
+  private static Owner owner(Descriptor object) {
     return switch (object) {
       case Relation it -> it.owner();
       case SchemaDescriptor it -> it.owner();
       case DatabaseDescriptor it -> it.owner();
-      case RoleDescriptor _, ClusterDescriptor _ -> "";
+      case RoleDescriptor _, ClusterDescriptor _ -> Owner.NOBODY;
     };
   }
 

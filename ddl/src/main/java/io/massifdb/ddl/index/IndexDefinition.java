@@ -180,12 +180,13 @@ public final class IndexDefinition {
                 exclusion == null ? ForeignKey.Timing.NOT_DEFERRABLE : exclusion.timing(),
                 statement.nullsNotDistinct(),
                 method,
-                false));
+                false,
+                List.of()));
     return change.then(created);
   }
 
   /** What PostgreSQL calls the part of an expression in an index's name. */
-  private static String nameOf(Expr expression) {
+  public static String nameOf(Expr expression) {
     String name = TargetNames.of(expression);
     return name.equals("?column?") ? "expr" : name;
   }

@@ -2,7 +2,9 @@ package io.massifdb.ddl.publication;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.publication.PublishedTable;
@@ -37,7 +39,9 @@ public final class Publications {
       case PublicationChange.SetOptions it ->
           stored(withOptions(existing(it.name(), context), it.options()), context);
       case PublicationChange.SetOwner it ->
-          stored(existing(it.name(), context).withOwner(context.roleName(it.owner())), context);
+          stored(
+              existing(it.name(), context).withOwner(Owner.named(context.roleName(it.owner()))),
+              context);
       case PublicationChange.Rename it -> {
         Publication publication = existing(it.name(), context);
         requireFree(it.newName(), context);
@@ -47,24 +51,12 @@ public final class Publications {
     };
   }
 
-  /// With the publications of one owner in a database under another.
-  public static CatalogSnapshot reassigned(
-      String oldOwner, String newOwner, long databaseId, CatalogSnapshot catalog) {
-    CatalogSnapshot result = catalog;
-    for (Publication publication : PublishedTable.publications(databaseId, catalog)) {
-      if (publication.owner().equals(oldOwner)) {
-        result = with(publication.withOwner(newOwner), databaseId, result);
-      }
-    }
-    return result;
-  }
-
   /// Without the publications of one owner in a database.
   public static CatalogSnapshot withoutOwned(
-      String owner, long databaseId, CatalogSnapshot catalog) {
+      RoleDescriptor owner, long databaseId, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
     for (Publication publication : PublishedTable.publications(databaseId, catalog)) {
-      if (publication.owner().equals(owner)) {
+      if (publication.owner().is(owner)) {
         result = without(publication, databaseId, result);
       }
     }
@@ -78,7 +70,7 @@ public final class Publications {
             new Publication(
                 context.newId().getAsLong(),
                 create.name(),
-                context.user(),
+                Owner.named(context.user()),
                 create.allTables(),
                 EnumSet.allOf(Publication.Action.class),
                 List.of()),

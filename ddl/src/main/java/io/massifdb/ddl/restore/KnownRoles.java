@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -124,13 +125,15 @@ final class KnownRoles {
     };
   }
 
-  private String owner(String name) {
+  /// Roles are matched by name, because the restoring cluster may be another.
+  private Owner owner(Owner old) {
+    String name = old.name(selection.source());
     String user = selection.request().user();
     if (name.equals(user) || target.role(name).isPresent()) {
-      return name;
+      return Owner.named(name);
     }
     missing.add(name);
-    return heir(name);
+    return Owner.named(heir(name));
   }
 
   private List<Privilege> grants(List<Privilege> privileges) {

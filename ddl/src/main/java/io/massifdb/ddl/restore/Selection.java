@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -15,6 +16,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
@@ -44,7 +46,9 @@ public record Selection(
    *
    * @throws SqlException 42704 if an object needs one that is not restored
    */
-  public static Selection of(CatalogSnapshot source, RestoreRequest request) {
+  public static Selection of(CatalogSnapshot backedUp, RestoreRequest request) {
+    // The ids of the backup's roles mean nothing in another cluster.
+    CatalogSnapshot source = Ownership.replaced(backedUp, it -> Owner.named(it.name(backedUp)));
     SortedMap<Long, Relation> relations = new TreeMap<>();
     List<String> remarks = new ArrayList<>();
     Set<Long> ids = Set.copyOf(request.targets().ids());

@@ -25,8 +25,9 @@ final class StandInRoles {
   static SortedSet<String> needed(Selection selection, CatalogSnapshot target) {
     SortedSet<String> owners = new TreeSet<>();
     for (Relation relation : selection.chosen().relations()) {
-      if (holdsCode(relation) && target.role(relation.owner()).isEmpty()) {
-        owners.add(relation.owner());
+      String owner = relation.owner().name(selection.source());
+      if (holdsCode(relation) && target.role(owner).isEmpty()) {
+        owners.add(owner);
       }
     }
     return owners;

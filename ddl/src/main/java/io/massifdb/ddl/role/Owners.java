@@ -3,6 +3,8 @@ package io.massifdb.ddl.role;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -11,6 +13,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
@@ -54,11 +57,11 @@ public final class Owners {
 
   private static CatalogSnapshot dropped(RoleDescriptor role, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog =
-        Publications.withoutOwned(role.name(), context.databaseId(), context.catalog());
+        Publications.withoutOwned(role, context.databaseId(), context.catalog());
     // Types go last, when the tables and routines that use them are gone.
     List<Relation> own =
         context.catalog().relations().stream()
-            .filter(it -> it.databaseId() == context.databaseId() && it.owner().equals(role.name()))
+            .filter(it -> it.databaseId() == context.databaseId() && it.owner().is(role))
             .sorted(Comparator.comparing(it -> it instanceof TypeDescriptor))
             .toList();
     Set<Long> leaving = new TreeSet<>();
@@ -73,11 +76,11 @@ public final class Owners {
       }
     }
     catalog = Policies.withoutRole(role.id(), context.databaseId(), catalog);
-    catalog = ExtensionDrops.withoutOwner(role.name(), cascade, context.with(catalog));
+    catalog = ExtensionDrops.withoutOwner(role, cascade, context.with(catalog));
     catalog = ExtensionDrops.withoutExtensionsOf(role.id(), cascade, context.with(catalog));
     catalog = CollationDefinitions.withoutOwned(role.id(), cascade, context.with(catalog));
     for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
-      if (schema.owner().equals(role.name())) {
+      if (schema.owner().is(role)) {
         catalog = Drops.withoutSchema(schema, cascade, context.with(catalog));
       }
     }
@@ -95,7 +98,7 @@ public final class Owners {
     long heirId = idOf(heir, context.catalog());
     LongUnaryOperator owner = id -> id == role.id() ? heirId : id;
     CatalogSnapshot catalog =
-        reassigned(role.name(), heir, context.databaseId(), context.catalog());
+        reassigned(role, Owner.named(heir), context.databaseId(), context.catalog());
     catalog = withInstallations(context.databaseId(), it -> it.withOwnerIds(owner), catalog);
     for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
       if (hasCollationOf(role, schema)) {
@@ -108,8 +111,8 @@ public final class Owners {
     }
     // PostgreSQL reassigns nothing of the bootstrap role, which owns databases of other users too.
     for (DatabaseDescriptor database : catalog.databases()) {
-      if (database.owner().equals(role.name()) && !role.isBootstrap()) {
-        catalog = catalog.with(database.withOwner(heir));
+      if (database.owner().is(role) && !role.isBootstrap()) {
+        catalog = catalog.with(database.withOwner(Owner.named(heir)));
       }
     }
     return catalog;
@@ -138,36 +141,26 @@ public final class Owners {
     return catalog.role(user).map(RoleDescriptor::id).orElse(RoleDescriptor.BOOTSTRAP_ID);
   }
 
-  /// Changes the owner of those objects of one database that store its name.
-  static CatalogSnapshot reassigned(
-      String oldOwner, String newOwner, long databaseId, CatalogSnapshot catalog) {
-    CatalogSnapshot result = catalog;
-    for (SchemaDescriptor schema : catalog.schemas(databaseId)) {
-      if (schema.owner().equals(oldOwner)) {
-        result = result.with(schema.withOwner(newOwner));
-      }
-    }
-    for (Relation relation : catalog.relations()) {
-      if (relation.databaseId() == databaseId && relation.owner().equals(oldOwner)) {
-        result = result.with(relation.ownedBy(newOwner));
-      }
-    }
+  /// Changes the owner of the role's objects in a database, but not that of the database itself.
+  private static CatalogSnapshot reassigned(
+      RoleDescriptor role, Owner heir, long databaseId, CatalogSnapshot catalog) {
+    UnaryOperator<Owner> change = it -> it.is(role) ? heir : it;
+    CatalogSnapshot result = Ownership.replaced(catalog, catalog.schemas(databaseId), change);
     result =
-        withInstallations(
-            databaseId, all -> all.withOwners(it -> it.equals(oldOwner) ? newOwner : it), result);
-    return Publications.reassigned(oldOwner, newOwner, databaseId, result);
+        Ownership.replaced(
+            result, Each.filter(catalog.relations(), it -> it.databaseId() == databaseId), change);
+    result = withInstallations(databaseId, all -> all.withOwners(change), result);
+    DatabaseDescriptor database = result.database(databaseId).orElseThrow();
+    List<Publication> publications =
+        Each.map(database.publications(), it -> it.withOwner(change.apply(it.owner())));
+    return publications.equals(database.publications())
+        ? result
+        : result.with(database.withPublications(publications));
   }
 
-  /** After a role was renamed. */
+  /// Makes the objects that still name their owner follow a rename of that role.
   static CatalogSnapshot renamed(String oldName, String newName, CatalogSnapshot catalog) {
-    CatalogSnapshot result = catalog;
-    for (DatabaseDescriptor database : catalog.databases()) {
-      if (database.owner().equals(oldName)) {
-        result = result.with(database.withOwner(newName));
-      }
-      result = reassigned(oldName, newName, database.id(), result);
-    }
-    return result;
+    return Ownership.replaced(catalog, it -> it.isNamed(oldName) ? Owner.named(newName) : it);
   }
 
   /** Nothing is granted to the role or by it any more, in any database. */
@@ -229,28 +222,21 @@ public final class Owners {
   static void requireNothing(RoleDescriptor role, CatalogSnapshot catalog) {
     String name = role.name();
     boolean used =
-        catalog.databases().stream()
+        Ownership.any(catalog, it -> it.is(role))
+            || catalog.databases().stream()
                 .anyMatch(it ->
-                    it.owner().equals(name)
-                        || mentions(it.privileges(), role)
+                    mentions(it.privileges(), role)
                         || DefaultGrants.mentions(it, role)
                         || Each.any(
                             it.installations().extensions(), each -> each.ownerId() == role.id())
-                        || mentions(it.languages().all(), role)
-                        || it.installations().searchObjects().stream()
-                            .anyMatch(each -> each.owner().equals(name))
-                        || it.publications().stream().anyMatch(each -> each.owner().equals(name)))
+                        || mentions(it.languages().all(), role))
             || catalog.schemas().stream()
                 // A temporary schema belongs to its session, whichever role made it.
                 .filter(it -> !CatalogNames.isTemporary(it.name()))
-                .anyMatch(it ->
-                    it.owner().equals(name)
-                        || hasCollationOf(role, it)
-                        || mentions(it.privileges(), role))
+                .anyMatch(it -> hasCollationOf(role, it) || mentions(it.privileges(), role))
             || catalog.relations().stream()
                 .anyMatch(it ->
-                    it.owner().equals(name)
-                        || mentions(privileges(it), role)
+                    mentions(privileges(it), role)
                         || (it instanceof TableDescriptor table
                             && table.properties().security().mentions(role.id())));
     if (used) {
@@ -270,9 +256,9 @@ public final class Owners {
   }
 
   /** Whom ALTER ... OWNER TO may name: oneself, or a role that one is a member of. */
-  public static String newOwner(SqlIdentifier name, DdlContext context) {
+  public static Owner newOwner(SqlIdentifier name, DdlContext context) {
     String owner = context.roleName(name);
     context.requireMember(owner);
-    return owner;
+    return Owner.named(owner);
   }
 }

@@ -119,7 +119,7 @@ public final class Roles {
     return context.catalog().with(member.withMemberOf(memberships));
   }
 
-  /** ALTER ROLE ... RENAME: the owner of what the role owned is called so too. */
+  /** ALTER ROLE ... RENAME. */
   public static SchemaChange rename(String name, String newName, DdlContext context) {
     RoleDescriptor role = context.role(name);
     requireUnreserved(role);

@@ -1,5 +1,6 @@
 package io.massifdb.ddl.routine;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Rights;
@@ -99,7 +100,7 @@ final class AggregateDefinition {
             schema.id(),
             DdlContext.last(create.name()),
             1,
-            context.user(),
+            Owner.named(context.user()),
             RoutineDescriptor.OF_EVERYBODY,
             kind,
             parameters,

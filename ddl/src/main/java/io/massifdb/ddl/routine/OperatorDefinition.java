@@ -1,5 +1,6 @@
 package io.massifdb.ddl.routine;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineBody;
@@ -30,7 +31,7 @@ final class OperatorDefinition {
             schemaId,
             DdlContext.last(name.name()),
             1,
-            context.user(),
+            Owner.named(context.user()),
             List.of(),
             RoutineDescriptor.Kind.OPERATOR,
             Signatures.parameters(Objects.requireNonNull(name.parameters()), context),

@@ -1,6 +1,7 @@
 package io.massifdb.ddl.routine;
 
 import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor.Kind;
@@ -65,7 +66,7 @@ final class RoutineDefinition {
             schema.id(),
             DdlContext.last(create.name()),
             1,
-            context.user(),
+            Owner.named(context.user()),
             RoutineDescriptor.OF_EVERYBODY,
             kind,
             parameters,

@@ -1,6 +1,7 @@
 package io.massifdb.ddl.routine;
 
 import io.massifdb.catalog.descriptor.DefaultSetting;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Rights;
@@ -71,9 +72,10 @@ public final class Routines {
             : moved(routine.withName(schemaId, routine.name()), context);
       }
       case RoutineChange.SetOwner it -> {
-        String owner = Owners.newOwner(it.owner(), context);
+        Owner owner = Owners.newOwner(it.owner(), context);
         if (!context.rights().isUnrestricted()) {
-          requireCreate(Rights.of(context.catalog(), owner, false), routine);
+          requireCreate(
+              Rights.of(context.catalog(), owner.name(context.catalog()), false), routine);
         }
         yield routine.withOwner(owner);
       }

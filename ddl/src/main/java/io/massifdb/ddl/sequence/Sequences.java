@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -71,7 +72,11 @@ public final class Sequences {
             given == null ? name : last(given),
             context)
         .withOwner(
-            context.catalog().table(tableId).map(TableDescriptor::owner).orElse(context.user()))
+            context
+                .catalog()
+                .table(tableId)
+                .map(TableDescriptor::owner)
+                .orElse(Owner.named(context.user())))
         .ownedBy(tableId, columnId);
   }
 
@@ -88,7 +93,8 @@ public final class Sequences {
       DdlContext context) {
     SqlType type = options.type() == null ? columnType : options.type();
     SequenceDescriptor start =
-        SequenceDescriptor.ascending(id, context.databaseId(), schema.id(), name, context.user());
+        SequenceDescriptor.ascending(
+            id, context.databaseId(), schema.id(), name, Owner.named(context.user()));
     return changed(start, options, type, true);
   }
 
@@ -173,7 +179,8 @@ public final class Sequences {
     int width = owner.names.size();
     TableDescriptor table = context.table(owner.getComponent(0, width - 1));
     // Otherwise any role could make itself look like the source of another role's column.
-    if (!context.rights().isUnrestricted() && !table.owner().equals(sequence.owner())) {
+    if (!context.rights().isUnrestricted()
+        && !table.owner().isSame(sequence.owner(), context.catalog())) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "sequence must have same owner as table it is linked to");

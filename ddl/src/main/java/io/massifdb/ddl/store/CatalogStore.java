@@ -265,7 +265,12 @@ public final class CatalogStore implements AutoCloseable {
       throw conflict;
     }
     return CatalogWriter.write(
-        transaction, newest, draft.appliedTo(newest), locked.readAt(), draft.objectsRead());
+        transaction,
+        newest,
+        draft.appliedTo(newest),
+        locked.readAt(),
+        draft.objectsRead(),
+        formats.get());
   }
 
   /**
@@ -283,7 +288,8 @@ public final class CatalogStore implements AutoCloseable {
     }
     FormatCheck.require(newest, after, formats.get());
     CatalogWriter.noteDropped(transaction, newest, after);
-    return Optional.of(CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of()));
+    return Optional.of(
+        CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of(), formats.get()));
   }
 
   private CatalogSnapshot catalogAt(NewestValue locked) {

@@ -6,8 +6,11 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.job.DroppedPrefixes;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -43,10 +46,14 @@ final class CatalogWriter {
       CatalogSnapshot before,
       CatalogSnapshot changed,
       Timestamp lockedAt,
-      Set<Long> read) {
+      Set<Long> read,
+      ClusterVersion format) {
     boolean usesPredefinedRole = read.stream().anyMatch(PredefinedRole::hasId);
     CatalogSnapshot after =
         versioned(before, usesPredefinedRole ? changed.withPredefinedRoles() : changed);
+    if (format.isActive(FormatFeature.DESCRIPTOR_OWNERS_BY_ID)) {
+      after = withOwnerIds(before, after);
+    }
     transaction.put(CatalogKeys.VERSION, CatalogKeys.longBytes(after.version()), lockedAt);
     List<KeyValue> writes = new ArrayList<>();
     SortedSet<Long> onlyRead = new TreeSet<>(read);
@@ -59,7 +66,7 @@ final class CatalogWriter {
       onlyRead.remove(change.id());
     }
     // Not those that it created and dropped again.
-    onlyRead.removeIf(id -> !exists(id, after));
+    onlyRead.removeIf(id -> !exists(id, changed));
     List<Key> keys = writes.stream().map(KeyValue::key).toList();
     CatalogLog.stored(new CatalogLog.Entry(after.version(), keys, List.copyOf(onlyRead)))
         .ifPresent(writes::add);
@@ -72,6 +79,20 @@ final class CatalogWriter {
       }
     }
     return new CatalogCommit(before, after, writes);
+  }
+
+  /** Refers to the owner of each changed object by id, which also converts older descriptors. */
+  private static CatalogSnapshot withOwnerIds(CatalogSnapshot before, CatalogSnapshot changed) {
+    CatalogSnapshot after = changed;
+    for (DescriptorChange change : changed.changesSince(before)) {
+      Descriptor object = change.after();
+      if (object != null) {
+        after =
+            after.with(
+                new DescriptorChange(object, Ownership.replaced(object, it -> it.byId(changed))));
+      }
+    }
+    return after;
   }
 
   private static boolean exists(long id, CatalogSnapshot catalog) {

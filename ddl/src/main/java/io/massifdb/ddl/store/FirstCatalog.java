@@ -2,6 +2,7 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
@@ -58,8 +59,8 @@ public final class FirstCatalog {
     return CatalogSnapshot.of(
         0,
         List.of(
-            new DatabaseDescriptor(database, NAME, NAME, 1),
-            new DatabaseDescriptor(tools, TOOLS_NAME, NAME, 1)),
+            new DatabaseDescriptor(database, NAME, Owner.named(NAME), 1),
+            new DatabaseDescriptor(tools, TOOLS_NAME, Owner.named(NAME), 1)),
         List.of(publicSchema(PUBLIC_SCHEMA_ID, database), publicSchema(TOOLS_SCHEMA_ID, tools)),
         List.of(),
         List.of(
@@ -96,6 +97,11 @@ public final class FirstCatalog {
 
   private static SchemaDescriptor publicSchema(long id, long databaseId) {
     return new SchemaDescriptor(
-        id, databaseId, "public", RoleDescriptor.DATABASE_OWNER, Privilege.OF_PUBLIC_SCHEMA, 1);
+        id,
+        databaseId,
+        "public",
+        Owner.named(RoleDescriptor.DATABASE_OWNER),
+        Privilege.OF_PUBLIC_SCHEMA,
+        1);
   }
 }

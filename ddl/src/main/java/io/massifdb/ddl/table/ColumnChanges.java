@@ -312,7 +312,12 @@ public final class ColumnChanges {
 
   static SchemaChange rename(
       TableDescriptor table, SqlIdentifier column, String newName, DdlContext context) {
-    SchemaChange change = change(table, column, it -> it.withName(newName), context);
+    SchemaChange change =
+        change(
+            IndexColumnNames.beforeRename(table, column(table, column).id(), context),
+            column,
+            it -> it.withName(newName),
+            context);
     if (table.column(newName).isPresent()) {
       throw new SqlException(
           SqlState.DUPLICATE_COLUMN,

@@ -8,6 +8,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -273,7 +274,7 @@ public final class TableAlterations {
   }
 
   /** The sequences of the table's columns change their owner with it. */
-  private static SchemaChange withOwner(TableDescriptor table, String owner, DdlContext context) {
+  private static SchemaChange withOwner(TableDescriptor table, Owner owner, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (SequenceDescriptor sequence : context.catalog().ownedSequences(table.id())) {
       catalog = catalog.with(sequence.withOwner(owner));

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -343,7 +344,13 @@ public final class TableDefinition {
     IndexDescriptor key = primary == null ? implicitKey() : primary;
     TableDescriptor table =
         TableDescriptor.table(
-                tableId, context.databaseId(), schema.id(), name, columns, key, context.user())
+                tableId,
+                context.databaseId(),
+                schema.id(),
+                name,
+                columns,
+                key,
+                Owner.named(context.user()))
             .withIndexes(indexes)
             .withChecks(checks);
     return catalog.with(last.apply(table));

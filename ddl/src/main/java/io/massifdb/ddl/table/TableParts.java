@@ -22,9 +22,14 @@ public final class TableParts {
   public static SchemaChange copyIndex(
       TableDescriptor source, IndexDescriptor index, TableDescriptor table, DdlContext context) {
     TableCopies copies = copies(table, context);
-    return index.constraint()
-        ? ConstraintChanges.add(table, TableCopies.key(source, index), false, context)
-        : IndexDefinition.create(copies.index(source, index), context);
+    SchemaChange change =
+        index.constraint()
+            ? ConstraintChanges.add(table, TableCopies.key(source, index), false, context)
+            : IndexDefinition.create(copies.index(source, index), context);
+    TableDescriptor indexed = change.catalog().table(table.id()).orElseThrow();
+    return change.then(
+        SchemaChange.of(
+            change.catalog().with(IndexColumnNames.afterCopy(index, indexed, context))));
   }
 
   /// Whether two indexes would be made by the same statement, but for the names.
@@ -45,7 +50,7 @@ public final class TableParts {
     return ForeignKeyDefinition.checked(catalog, table, key);
   }
 
-  private static TableCopies copies(TableDescriptor table, DdlContext context) {
+  static TableCopies copies(TableDescriptor table, DdlContext context) {
     String schema = context.catalog().schema(table.schemaId()).orElseThrow().name();
     SqlIdentifier name = new SqlIdentifier(List.of(schema, table.name()), SqlParserPos.ZERO);
     return new TableCopies(

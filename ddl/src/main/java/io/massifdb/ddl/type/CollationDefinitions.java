@@ -119,7 +119,7 @@ public final class CollationDefinitions {
   static SchemaChange setOwner(TypeChange.SetCollationOwner set, DdlContext context) {
     Found found = find(set.name(), context).orElseThrow(() -> missing(set.name()));
     DefinedCollation defined = found.defined();
-    long owner = context.role(Owners.newOwner(set.owner(), context)).id();
+    long owner = context.role(Owners.newOwner(set.owner(), context).name(context.catalog())).id();
     List<DefinedCollation> all =
         Each.map(found.schema().collations(), it -> it.equals(defined) ? it.withOwner(owner) : it);
     return SchemaChange.of(context.catalog().with(found.schema().withCollations(all)));

@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -203,7 +204,7 @@ public final class Domains {
             domain.name(),
             SqlType.domain(domain),
             0,
-            context.user());
+            Owner.named(context.user()));
     return context.deparser().stored(new Definition(owner, kind, 0, written.sql()));
   }
 

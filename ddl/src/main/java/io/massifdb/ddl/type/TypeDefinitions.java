@@ -3,6 +3,7 @@ package io.massifdb.ddl.type;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -93,7 +94,7 @@ public final class TypeDefinitions {
                     name,
                     type,
                     1,
-                    context.user())));
+                    Owner.named(context.user()))));
   }
 
   private static SchemaChange createComposite(
@@ -195,7 +196,7 @@ public final class TypeDefinitions {
   }
 
   private static SchemaChange store(
-      TypeDescriptor type, String name, long schemaId, String owner, DdlContext context) {
+      TypeDescriptor type, String name, long schemaId, Owner owner, DdlContext context) {
     String shown = shown(context.catalog().schema(schemaId).orElseThrow(), name);
     SqlType renamed =
         switch (type.type().user()) {

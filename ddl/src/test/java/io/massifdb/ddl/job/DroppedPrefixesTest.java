@@ -6,6 +6,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -36,12 +37,12 @@ class DroppedPrefixesTest {
         "t" + id,
         List.of(ColumnDescriptor.of(1, "a", SqlType.TEXT, true)),
         index(1, "pk" + id),
-        "root");
+        Owner.named("root"));
   }
 
   private static final CatalogSnapshot BEFORE =
       CatalogSnapshot.empty()
-          .with(new SchemaDescriptor(100, 5, "a", "root", 1))
+          .with(new SchemaDescriptor(100, 5, "a", Owner.named("root"), 1))
           .with(table(300).withIndex(index(2, "i")))
           .with(table(301));
 

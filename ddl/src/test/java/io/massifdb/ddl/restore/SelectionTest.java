@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
@@ -41,20 +42,26 @@ class SelectionTest {
 
   private static TableDescriptor table() {
     return TableDescriptor.table(
-        20_002, DATABASE, SCHEMA, "t", COLUMNS, index(1, SchemaState.PUBLIC), "massif");
+        20_002,
+        DATABASE,
+        SCHEMA,
+        "t",
+        COLUMNS,
+        index(1, SchemaState.PUBLIC),
+        Owner.named("massif"));
   }
 
   private static TableDescriptor view(long id, String name, long over) {
     String query = StoredText.resolved("SELECT 1 FROM " + StoredText.relation(over));
-    return TableDescriptor.view(id, DATABASE, SCHEMA, name, COLUMNS, query, "massif");
+    return TableDescriptor.view(id, DATABASE, SCHEMA, name, COLUMNS, query, Owner.named("massif"));
   }
 
   private static Selection select(Relation... relations) {
     return Selection.of(
         CatalogSnapshot.of(
             1,
-            List.of(new DatabaseDescriptor(DATABASE, "d", "massif", 1)),
-            List.of(new SchemaDescriptor(SCHEMA, DATABASE, "public", "massif", 1)),
+            List.of(new DatabaseDescriptor(DATABASE, "d", Owner.named("massif"), 1)),
+            List.of(new SchemaDescriptor(SCHEMA, DATABASE, "public", Owner.named("massif"), 1)),
             List.of(relations),
             List.of()),
         new RestoreRequest(BackupScope.CLUSTER, null, Set.of(), "massif"));

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -37,8 +38,8 @@ final class ScriptCatalog {
 
   private CatalogSnapshot catalog =
       CatalogSnapshot.empty()
-          .with(new DatabaseDescriptor(DATABASE, "test", OWNER, 1))
-          .with(new SchemaDescriptor(SCHEMA, DATABASE, "public", OWNER, 1));
+          .with(new DatabaseDescriptor(DATABASE, "test", Owner.named(OWNER), 1))
+          .with(new SchemaDescriptor(SCHEMA, DATABASE, "public", Owner.named(OWNER), 1));
   private long nextId = 20_000;
 
   CatalogSnapshot snapshot() {
@@ -112,7 +113,8 @@ final class ScriptCatalog {
             null);
     catalog =
         catalog.with(
-            TableDescriptor.table(nextId++, DATABASE, SCHEMA, name, columns, primary, OWNER)
+            TableDescriptor.table(
+                    nextId++, DATABASE, SCHEMA, name, columns, primary, Owner.named(OWNER))
                 .withForeignKeys(references));
   }
 

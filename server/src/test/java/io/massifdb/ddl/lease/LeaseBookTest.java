@@ -8,6 +8,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.lease.LeaseBook.Fence;
@@ -59,7 +60,7 @@ class LeaseBookTest {
             SchemaState.PUBLIC,
             true,
             null);
-    return TableDescriptor.table(id, 1, 1, "t" + id, all, primary, "massif");
+    return TableDescriptor.table(id, 1, 1, "t" + id, all, primary, Owner.named("massif"));
   }
 
   private CatalogLease lease() {

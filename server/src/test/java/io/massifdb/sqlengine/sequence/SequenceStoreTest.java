@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.sequence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.cluster.meta.MetaEntries;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 /** {@link InMemoryEntries} knows plain compare-and-set only, like an older leaseholder. */
 class SequenceStoreTest {
   private static final SequenceDescriptor SEQUENCE =
-      SequenceDescriptor.ascending(7, 1, 1, "s", "o");
+      SequenceDescriptor.ascending(7, 1, 1, "s", Owner.named("o"));
 
   private final InMemoryEntries range = new InMemoryEntries();
   private int requests;

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.authorization;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -88,7 +89,7 @@ public final class AccessCheck {
 
   private static void requireOne(
       Access.OnRelation access, CatalogSnapshot catalog, CatalogSnapshot now, Rights user) {
-    String owner = access.owner();
+    Owner owner = access.owner();
     if (owner == null && user.isUnrestricted() && now == catalog) {
       return;
     }

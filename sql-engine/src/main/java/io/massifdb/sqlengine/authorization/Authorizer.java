@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.authorization;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.PredefinedRole;
@@ -110,14 +111,14 @@ public final class Authorizer {
 
   /** Only its owner may read, write, remove or give away a large object. */
   public static void checkLargeObject(Rights user, long oid, String owner) {
-    if (!user.owns(owner)) {
+    if (!user.owns(Owner.named(owner))) {
       throw refusal("permission denied for large object " + oid);
     }
   }
 
   /** Refuses to give a large object to a role whose privileges the user lacks. */
   public static void checkNewOwner(Rights user, String owner) {
-    if (!user.owns(owner)) {
+    if (!user.owns(Owner.named(owner))) {
       throw refusal("must be member of role \"" + owner + "\"");
     }
   }
@@ -224,7 +225,7 @@ public final class Authorizer {
       case Statement.Comment comment -> new Requires(role -> role.comment(comment));
       case Statement.Grant grant -> new Requires(role -> role.grant(grant)); // and grantAuthority
       case Statement.CreateRole create ->
-          new Requires(role -> role.roles().create(create.options()));
+          new Requires(role -> role.roles().create(create.name(), create.options()));
       case Statement.AlterRole alter -> new Requires(role -> role.roles().alter(alter));
       case Statement.AlterSettings alter -> new Requires(role -> role.alterSettings(alter));
       case Statement.GrantRole grant ->

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.authorization;
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -18,12 +19,12 @@ public record OwnerWork(SessionContext session, SessionTransaction transaction) 
   public <T extends @Nullable Object> T get(RunAs role, Supplier<T> work) {
     return switch (role) {
       case RunAs.Caller _ -> work.get();
-      case RunAs.Owner(String owner, boolean restricted) ->
+      case RunAs.OwningRole(Owner owner, boolean restricted) ->
           restricted ? restrictedAs(owner, work) : session.user().as(owner, work);
     };
   }
 
-  private <T extends @Nullable Object> T restrictedAs(String owner, Supplier<T> work) {
+  private <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {
     long deferred = transaction.deferredReferences().triggers().added();
     Runnable restoreSettings = session.settings().restorer();
     T result;

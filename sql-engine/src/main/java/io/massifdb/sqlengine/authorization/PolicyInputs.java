@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.authorization;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -52,7 +53,7 @@ public final class PolicyInputs {
 
   public void requireUnchanged(List<Access> accesses, Rights user) {
     Rights reader = user.pastReader();
-    boolean lendsRights = !reader.owns(user.user());
+    boolean lendsRights = !reader.owns(Owner.named(user.user()));
     boolean mayServePolicy = lendsRights || (callsRoutine && transaction.nesting().isNested());
     Set<Long> guarded = new HashSet<>();
     Set<Long> seen = new HashSet<>();

@@ -56,7 +56,7 @@ final class PublicationRequirements {
   }
 
   private void giveAway(Publication publication, String owner) {
-    if (owner.equals(publication.owner())) {
+    if (owner.equals(publication.owner().name(context.catalog()))) {
       return;
     }
     context.requireMember(owner);

@@ -217,7 +217,7 @@ final class Requirements {
                 schema(name).ifPresent(_ -> createInDatabase());
               };
           case DATABASE -> () -> alterDatabase(name, alter.actions());
-          case ROLE -> () -> roles().manage("rename role", name);
+          case ROLE -> () -> roles().rename(name, alter.actions());
         };
     check.run();
   }
@@ -267,7 +267,7 @@ final class Requirements {
   /** The new owner must be a role that could have created the object there. */
   private void giveAway(Relation relation, SqlIdentifier name) {
     String owner = context.roleName(name);
-    if (!owner.equals(relation.owner())) {
+    if (!owner.equals(relation.owner().name(context.catalog()))) {
       context.requireMember(owner);
       createIn(schemaOf(relation), Rights.of(catalog, owner, false));
     }
@@ -342,7 +342,7 @@ final class Requirements {
         String owner = context.roleName(it.owner());
         context.requireMember(owner);
         CollationDefinitions.find(it.name(), context)
-            .filter(found -> !owner.equals(found.owner(catalog)))
+            .filter(found -> !owner.equals(found.owner(catalog).name(catalog)))
             .ifPresent(found -> createIn(found.schema(), Rights.of(catalog, owner, false)));
       }
       case TypeChange.AlterCollation it -> {

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.authorization;
 import static io.massifdb.sqlengine.authorization.Authorizer.refusal;
 
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -23,8 +24,9 @@ final class RoleRequirements {
     this.rights = context.rights();
   }
 
-  void create(RoleOptions options) {
+  void create(SqlIdentifier name, RoleOptions options) {
     manage("create role");
+    takeName(name);
     if (Boolean.TRUE.equals(options.replication())) {
       throw refusal("must be superuser to create replication users");
     }
@@ -32,6 +34,25 @@ final class RoleRequirements {
       throw refusal("must be superuser to create bypassrls users");
     }
     grantNoSuperuser(options);
+  }
+
+  void rename(SqlIdentifier name, List<Statement.AlterAction> actions) {
+    manage("rename role", name);
+    for (Statement.AlterAction action : actions) {
+      if (action instanceof Statement.AlterAction.RenameTo(SqlIdentifier newName)) {
+        takeName(newName);
+      }
+    }
+  }
+
+  /** A role gets the objects of a trusted user of its name, who was as good as a superuser. */
+  private void takeName(SqlIdentifier written) {
+    String name = written.names.getLast();
+    if (context.catalog().role(name).isEmpty()
+        && Ownership.any(context.catalog(), it -> it.isNamed(name))) {
+      throw refusal(
+          "must be superuser to give a role the name \"" + name + "\", which owns objects");
+    }
   }
 
   /** RENAME, DROP or COMMENT. */

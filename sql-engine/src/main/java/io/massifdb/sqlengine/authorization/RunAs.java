@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.authorization;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -17,27 +18,27 @@ public sealed interface RunAs {
   record Caller() implements RunAs {}
 
   /// @param restricted whether the code must leave nothing behind in the session
-  record Owner(String role, boolean restricted) implements RunAs {}
+  record OwningRole(Owner role, boolean restricted) implements RunAs {}
 
   /// For the checks and actions of a key. As in PostgreSQL they are not restricted, because an
   /// action may queue deferred triggers.
   static RunAs forKeyOf(TableDescriptor table) {
-    return new Owner(table.owner(), false);
+    return new OwningRole(table.owner(), false);
   }
 
   /// For maintenance that evaluates the object's definitions. A partition also carries those of its
   /// ancestors, so an ancestor's owner replaces an owner who has that role's rights and more.
   static RunAs ownerOf(Relation object, CatalogSnapshot catalog) {
-    String role = object.owner();
+    Owner role = object.owner();
     if (object instanceof TableDescriptor table) {
       for (TableDescriptor ancestor : PartitionTree.ancestors(catalog, table)) {
         // An owner without a role may be the trusted user of this session.
-        if (catalog.role(role).isEmpty()
-            || Rights.of(catalog, role, false).owns(ancestor.owner())) {
+        if (role.role(catalog).isEmpty()
+            || Rights.of(catalog, role.name(catalog), false).owns(ancestor.owner())) {
           role = ancestor.owner();
         }
       }
     }
-    return new Owner(role, true);
+    return new OwningRole(role, true);
   }
 }

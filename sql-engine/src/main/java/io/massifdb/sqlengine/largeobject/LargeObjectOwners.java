@@ -66,7 +66,7 @@ public record LargeObjectOwners(SqlServices services, SessionTransaction transac
               it -> it.ownerName().equals(oldName) || it.ownerName().equals(newName));
       boolean inherits =
           !named.isEmpty()
-              && before.relations().stream().anyMatch(it -> it.owner().equals(newName));
+              && before.relations().stream().anyMatch(it -> it.owner().isNamed(newName));
       StoredLargeObjects objects = new StoredLargeObjects(transaction.open(), database.id());
       named.forEach((oid, entry) ->
           objects.put(

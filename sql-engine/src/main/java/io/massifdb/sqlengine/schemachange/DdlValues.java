@@ -64,7 +64,9 @@ record DdlValues(
     Rights caller = session.user().rights();
     Relation defined =
         StoredCode.mayHaveChecks(type) ? catalog.relation(type.catalogOid()).orElse(null) : null;
-    return defined != null && !defined.owner().equals(caller.user()) && caller.owns(defined.owner())
+    return defined != null
+            && !defined.owner().name(caller.catalog()).equals(caller.user())
+            && caller.owns(defined.owner())
         ? RunAs.ownerOf(defined, catalog)
         : RunAs.CALLER;
   }

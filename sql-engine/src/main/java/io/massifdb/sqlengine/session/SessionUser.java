@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.PastRead;
 import io.massifdb.catalog.privilege.Rights;
@@ -80,9 +81,9 @@ public final class SessionUser {
   }
 
   /** Runs a SECURITY DEFINER routine in the name of its owner. */
-  public <T extends @Nullable Object> T as(String owner, Supplier<T> work) {
+  public <T extends @Nullable Object> T as(Owner owner, Supplier<T> work) {
     String before = definer;
-    definer = owner;
+    definer = owner.name(catalog.get());
     try {
       return work.get();
     } finally {
@@ -91,7 +92,7 @@ public final class SessionUser {
   }
 
   /** As {@link #as}, for routines that the session's user has not chosen to call. */
-  public <T extends @Nullable Object> T restrictedAs(String owner, Supplier<T> work) {
+  public <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {
     boolean before = restricted;
     restricted = true;
     try {

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind;
 
+import io.massifdb.catalog.descriptor.Owner;
 import org.jspecify.annotations.Nullable;
 
 /// Something that a statement does and that takes a privilege. A plan is made for everybody alike;
@@ -9,7 +10,7 @@ public sealed interface Access {
   ///   enough
   /// @param owner of the view through which it happens, who must have the privilege then; null for
   ///   whoever runs the statement
-  record OnRelation(long relationId, String privilege, int columnId, @Nullable String owner)
+  record OnRelation(long relationId, String privilege, int columnId, @Nullable Owner owner)
       implements Access {}
 
   /// A table has row-level security, so the plan holds only for the role that it was made for.

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.Privilege;
@@ -80,7 +81,7 @@ public final class AclItems {
   /// @param kind as in [#defaults]
   public static @Nullable ArrayValue of(
       String kind,
-      String owner,
+      Owner owner,
       List<Privilege> held,
       List<Privilege> usual,
       DatabaseView database) {
@@ -89,7 +90,7 @@ public final class AclItems {
 
   /// `attacl`: those on one column.
   public static @Nullable ArrayValue ofColumn(
-      String owner, List<Privilege> held, int columnId, DatabaseView database) {
+      Owner owner, List<Privilege> held, int columnId, DatabaseView database) {
     return held.stream().noneMatch(it -> it.columnId() == columnId)
         ? null
         : items("c", owner, held, columnId, database);
@@ -97,7 +98,7 @@ public final class AclItems {
 
   /// `defaclacl`. Only what holds everywhere says what the owner has.
   public static ArrayValue ofDefaults(
-      DefaultPrivileges defaults, String owner, DatabaseView database) {
+      DefaultPrivileges defaults, Owner owner, DatabaseView database) {
     String kind =
         defaults.schemaId() != 0
             ? "c"
@@ -111,8 +112,8 @@ public final class AclItems {
   }
 
   private static ArrayValue items(
-      String kind, String owner, List<Privilege> held, int columnId, DatabaseView database) {
-    String ownerName = Quoting.identifier(owner);
+      String kind, Owner owner, List<Privilege> held, int columnId, DatabaseView database) {
+    String ownerName = Quoting.identifier(database.roleName(owner));
     Map<String, String> letters = new LinkedHashMap<>();
     List<Privilege> wanted =
         Privilege.grants(held).stream().filter(it -> it.columnId() == columnId).toList();

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -39,20 +40,18 @@ import org.jspecify.annotations.Nullable;
 /// first asked for, and then kept; confined to one statement.
 public final class DatabaseView {
   public static final long BOOTSTRAP_ROLE = 10;
-  static final String BOOTSTRAP_NAME = "postgres";
+  static final Owner SYSTEM_OWNER = Owner.named("postgres");
 
   /// A schema, from a descriptor or part of the program.
-  public record SchemaView(long oid, String name, String owner) {}
+  public record SchemaView(long oid, String name, Owner owner) {}
 
   private static final List<SchemaView> SYSTEM_SCHEMAS =
       List.of(
-          new SchemaView(SystemSchemas.PG_CATALOG_OID, SystemSchemas.PG_CATALOG, BOOTSTRAP_NAME),
+          new SchemaView(SystemSchemas.PG_CATALOG_OID, SystemSchemas.PG_CATALOG, SYSTEM_OWNER),
           new SchemaView(
-              SystemSchemas.INFORMATION_SCHEMA_OID,
-              SystemSchemas.INFORMATION_SCHEMA,
-              BOOTSTRAP_NAME),
+              SystemSchemas.INFORMATION_SCHEMA_OID, SystemSchemas.INFORMATION_SCHEMA, SYSTEM_OWNER),
           new SchemaView(
-              SystemSchemas.MASSIF_INTERNAL_OID, SystemSchemas.MASSIF_INTERNAL, BOOTSTRAP_NAME));
+              SystemSchemas.MASSIF_INTERNAL_OID, SystemSchemas.MASSIF_INTERNAL, SYSTEM_OWNER));
 
   private static final Map<Long, RelationView> SYSTEM_RELATIONS = systemRelations();
 
@@ -126,8 +125,12 @@ public final class DatabaseView {
   }
 
   /// The oid of a role, the bootstrap one's where there is no role of this name.
-  public long roleOid(String name) {
-    return catalog().role(name).map(RoleDescriptor::id).orElse(BOOTSTRAP_ROLE);
+  public long roleOid(Owner owner) {
+    return owner.role(catalog()).map(RoleDescriptor::id).orElse(BOOTSTRAP_ROLE);
+  }
+
+  public String roleName(Owner owner) {
+    return owner.name(catalog());
   }
 
   public List<TableDescriptor> tables() {
@@ -351,7 +354,7 @@ public final class DatabaseView {
         table.schema(),
         table.name(),
         table.isView() ? Kind.VIEW : Kind.TABLE,
-        BOOTSTRAP_NAME,
+        SYSTEM_OWNER,
         attributes,
         null,
         null);

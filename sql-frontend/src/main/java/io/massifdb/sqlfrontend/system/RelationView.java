@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.type.SqlType;
@@ -19,7 +20,7 @@ public record RelationView(
     String schema,
     String name,
     Kind kind,
-    String owner,
+    Owner owner,
     List<Attribute> attributes,
     @Nullable Relation descriptor,
     @Nullable IndexDescriptor index) {

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
@@ -67,10 +68,10 @@ final class BindingScriptTest {
                 ColumnDescriptor.of(1, "a2", SqlType.INT4, true),
                 ColumnDescriptor.of(2, "n", SqlType.INT8, true)),
             "select a+1 as a2, count(*) as n from t group by a+1",
-            "root");
+            Owner.named("root"));
     return CatalogSnapshot.empty()
-        .with(new DatabaseDescriptor(5, "test", "root", 1))
-        .with(new SchemaDescriptor(2200, 5, "public", "root", 1))
+        .with(new DatabaseDescriptor(5, "test", Owner.named("root"), 1))
+        .with(new SchemaDescriptor(2200, 5, "public", Owner.named("root"), 1))
         .with(RoleDescriptor.superuser(10, "root"))
         .with(t)
         .with(u)
@@ -95,7 +96,7 @@ final class BindingScriptTest {
             SchemaState.PUBLIC,
             true,
             null),
-        "root");
+        Owner.named("root"));
   }
 
   private static String interpret(Directive directive) {

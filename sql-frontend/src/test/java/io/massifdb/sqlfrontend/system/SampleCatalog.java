@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
@@ -53,12 +54,13 @@ final class SampleCatalog {
   private static CatalogSnapshot catalog() {
     return CatalogSnapshot.of(
         1,
-        List.of(new DatabaseDescriptor(DATABASE, "app2", OWNER, 1)),
+        List.of(new DatabaseDescriptor(DATABASE, "app2", Owner.named(OWNER), 1)),
         List.of(
-            new SchemaDescriptor(PUBLIC, DATABASE, "public", OWNER, 1),
-            new SchemaDescriptor(SHOP, DATABASE, "shop", OWNER, 1)),
+            new SchemaDescriptor(PUBLIC, DATABASE, "public", Owner.named(OWNER), 1),
+            new SchemaDescriptor(SHOP, DATABASE, "shop", Owner.named(OWNER), 1)),
         List.of(
-            SequenceDescriptor.ascending(16433, DATABASE, SHOP, "customer_id_seq", OWNER)
+            SequenceDescriptor.ascending(
+                    16433, DATABASE, SHOP, "customer_id_seq", Owner.named(OWNER))
                 .ownedBy(16434, 1),
             customer(),
             orders(),
@@ -77,7 +79,7 @@ final class SampleCatalog {
                 0,
                 0,
                 1,
-                OWNER),
+                Owner.named(OWNER)),
             simple(),
             oddName()),
         List.of(RoleDescriptor.superuser(10, OWNER)));
@@ -103,7 +105,7 @@ final class SampleCatalog {
                 column(9, "note", SqlType.TEXT, true).withDefault("'new'"),
                 column(10, "photo", SqlType.BYTEA, true)),
             key(1, 16445, "customer_pkey", 1),
-            OWNER)
+            Owner.named(OWNER))
         .withIndex(key(2, 16447, "customer_email_key", 3))
         .withChecks(List.of(new CheckConstraint("note_given", "note IS NOT NULL", List.of(9))));
   }
@@ -129,7 +131,7 @@ final class SampleCatalog {
                 column(12, "small", SqlType.INT2, true),
                 column(13, "amount", SqlType.NUMERIC, true)),
             key(1, 16454, "orders_pkey", 1),
-            OWNER)
+            Owner.named(OWNER))
         .withIndex(
             new IndexDescriptor(
                 2,
@@ -169,7 +171,7 @@ final class SampleCatalog {
             column(3, "total", SqlType.numeric(10, 2), true)),
         "select o.id, c.name, o.total from shop.orders o"
             + " join shop.customer c on c.id = o.customer_id",
-        OWNER);
+        Owner.named(OWNER));
   }
 
   private static TableDescriptor simple() {
@@ -183,7 +185,7 @@ final class SampleCatalog {
             column(2, "b", SqlType.TEXT, false),
             column(3, "v", SqlType.TEXT, true)),
         key(1, 16472, "simple_pkey", 2, 1),
-        OWNER);
+        Owner.named(OWNER));
   }
 
   /// A table without primary key: its hidden column and index are nobody's business.
@@ -198,7 +200,7 @@ final class SampleCatalog {
             column(2, "select", SqlType.TEXT, true),
             column(3, "rowid", SqlType.INT8, false).withHidden(true)),
         key(1, 16479, "Odd Name_pkey", 3),
-        OWNER);
+        Owner.named(OWNER));
   }
 
   private static ColumnDescriptor column(int id, String name, SqlType type, boolean nullable) {

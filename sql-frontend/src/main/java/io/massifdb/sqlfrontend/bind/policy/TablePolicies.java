@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.policy;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -98,7 +99,7 @@ public final class TablePolicies {
       return null;
     }
     Rights user = scope.binding().context().user();
-    String owner = access.owner();
+    Owner owner = access.owner();
 
     Rights role = user == null || owner == null ? user : user.ofViewOwner(owner);
     boolean restricts = role != null && RowSecurity.restricts(today, role);

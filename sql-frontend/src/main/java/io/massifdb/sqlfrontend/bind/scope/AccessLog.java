@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -13,10 +14,10 @@ public final class AccessLog {
   public static final AccessLog NONE = new AccessLog(null, null);
 
   private final @Nullable Set<Access> log;
-  private final @Nullable String owner;
+  private final @Nullable Owner owner;
   private boolean hasRead;
 
-  AccessLog(@Nullable Set<Access> log, @Nullable String owner) {
+  AccessLog(@Nullable Set<Access> log, @Nullable Owner owner) {
     this.log = log;
     this.owner = owner;
   }
@@ -33,7 +34,7 @@ public final class AccessLog {
   }
 
   /// Null for whoever runs the statement.
-  public @Nullable String owner() {
+  public @Nullable Owner owner() {
     return owner;
   }
 

@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementat
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -185,7 +186,7 @@ final class PrivilegeFunctions {
             database.typesAndRowTypes().stream().filter(it -> it.arrayOid() == oid).findFirst());
   }
 
-  private static boolean may(Rights rights, Asked asked, String owner, List<Privilege> held) {
+  private static boolean may(Rights rights, Asked asked, Owner owner, List<Privilege> held) {
     return asked.option()
         ? rights.mayGrant(asked.name(), 0, owner, held)
         : rights.may(asked.name(), owner, held);

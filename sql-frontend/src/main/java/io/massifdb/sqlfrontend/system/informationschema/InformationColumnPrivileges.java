@@ -48,7 +48,7 @@ public final class InformationColumnPrivileges extends ListedTable {
           table,
           column,
           lines,
-          new Line(table.owner(), table.owner(), privilege),
+          new Line(database.roleName(table.owner()), database.roleName(table.owner()), privilege),
           true);
     }
     for (Privilege privilege : Privilege.grants(table.properties().privileges())) {
@@ -58,7 +58,8 @@ public final class InformationColumnPrivileges extends ListedTable {
           && !(rolesOnly && privilege.roleId() == 0)) {
         Line line =
             new Line(
-                InformationTablePrivileges.name(privilege.grantorId(), table.owner(), database),
+                InformationTablePrivileges.name(
+                    privilege.grantorId(), database.roleName(table.owner()), database),
                 InformationTablePrivileges.name(privilege.roleId(), "PUBLIC", database),
                 privilege.name());
         add(rows, database, table, column, lines, line, privilege.grantable());

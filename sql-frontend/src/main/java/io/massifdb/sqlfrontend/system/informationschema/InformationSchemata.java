@@ -18,7 +18,7 @@ public final class InformationSchemata extends ListedTable {
       rows.add()
           .set("catalog_name", database.name())
           .set("schema_name", schema.name())
-          .set("schema_owner", schema.owner());
+          .set("schema_owner", database.roleName(schema.owner()));
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
@@ -30,7 +31,14 @@ public final class InformationTablePrivileges extends ListedTable {
     for (TableDescriptor table : database.tables()) {
       for (String privilege :
           Each.filter(ALL, it -> Privilege.ownerHas(it, table.properties().privileges()))) {
-        add(rows, database, table, table.owner(), table.owner(), privilege, true);
+        add(
+            rows,
+            database,
+            table,
+            database.roleName(table.owner()),
+            database.roleName(table.owner()),
+            privilege,
+            true);
       }
       for (Privilege privilege : Privilege.grants(table.properties().privileges())) {
         if (privilege.columnId() == 0 && !(rolesOnly && privilege.roleId() == 0)) {
@@ -38,7 +46,7 @@ public final class InformationTablePrivileges extends ListedTable {
               rows,
               database,
               table,
-              name(privilege.grantorId(), table.owner(), database),
+              name(privilege.grantorId(), database.roleName(table.owner()), database),
               name(privilege.roleId(), "PUBLIC", database),
               privilege.name(),
               privilege.grantable());
@@ -56,8 +64,8 @@ public final class InformationTablePrivileges extends ListedTable {
   /// Whether the current user is one of the two, or everybody is.
   public static boolean concerns(String grantor, String grantee, DatabaseView database) {
     return grantee.equals("PUBLIC")
-        || database.context().rights().owns(grantor)
-        || database.context().rights().owns(grantee);
+        || database.context().rights().owns(Owner.named(grantor))
+        || database.context().rights().owns(Owner.named(grantee));
   }
 
   private static void add(

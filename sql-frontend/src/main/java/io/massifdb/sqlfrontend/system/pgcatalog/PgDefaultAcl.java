@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.sqlfrontend.system.AclItems;
@@ -26,7 +27,7 @@ public final class PgDefaultAcl extends ListedTable {
           .set("defaclrole", defaults.roleId())
           .set("defaclnamespace", defaults.schemaId())
           .set("defaclobjtype", defaults.kind().letter())
-          .set("defaclacl", AclItems.ofDefaults(defaults, owner, database));
+          .set("defaclacl", AclItems.ofDefaults(defaults, Owner.named(owner), database));
     }
   }
 }

@@ -35,12 +35,7 @@ public final class PgLanguage extends ListedTable {
           privileges.of(String.valueOf(row.get(TypeCatalog.ordinal(languages, "lanname"))));
       row.set(
           TypeCatalog.ordinal(languages, "lanacl"),
-          AclItems.of(
-              "l",
-              LanguagePrivileges.owner(database.catalog()),
-              held,
-              Privilege.USAGE_FOR_ALL,
-              database));
+          AclItems.of("l", LanguagePrivileges.owner(), held, Privilege.USAGE_FOR_ALL, database));
       rows.addAll(List.<List<@Nullable Object>>of(row));
     }
   }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
@@ -15,7 +16,9 @@ public final class PgLargeobjectMetadata extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (SystemState.LargeObject object : database.state().largeObjects()) {
-      rows.add().set("oid", object.oid()).set("lomowner", database.roleOid(object.owner()));
+      rows.add()
+          .set("oid", object.oid())
+          .set("lomowner", database.roleOid(Owner.named(object.owner())));
     }
   }
 }

@@ -19,7 +19,7 @@ public final class PgMatviews extends ListedTable {
         rows.add()
             .set("schemaname", database.schemaName(table.schemaId()))
             .set("matviewname", table.name())
-            .set("matviewowner", table.owner())
+            .set("matviewowner", database.roleName(table.owner()))
             .set("hasindexes", !DatabaseView.indexes(table).isEmpty())
             .set("ispopulated", table.properties().populated())
             .set("definition", new ObjectDefinitions(database).view(table));

@@ -21,7 +21,7 @@ public final class PgSequences extends ListedTable {
       rows.add()
           .set("schemaname", database.schemaName(sequence.schemaId()))
           .set("sequencename", sequence.name())
-          .set("sequenceowner", sequence.owner())
+          .set("sequenceowner", database.roleName(sequence.owner()))
           .set("data_type", SqlType.INT8.oid())
           .set("start_value", sequence.start())
           .set("min_value", sequence.minimum())

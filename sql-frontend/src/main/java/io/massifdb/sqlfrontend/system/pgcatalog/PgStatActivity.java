@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
@@ -23,7 +24,7 @@ public final class PgStatActivity extends ListedTable {
     for (Activity.SessionStatus status : database.state().activity().sessions(name())) {
       SessionActivity session = status.activity();
       RowSet.Row row = addSession(rows, database, session);
-      row.set("usesysid", database.roleOid(session.user()))
+      row.set("usesysid", database.roleOid(Owner.named(session.user())))
           .set("usename", session.user())
           .set("application_name", session.applicationName())
           .set("backend_xid", status.xid())

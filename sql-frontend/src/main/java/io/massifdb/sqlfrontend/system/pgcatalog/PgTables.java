@@ -24,7 +24,7 @@ public final class PgTables extends ListedTable {
       rows.add()
           .set("schemaname", relation.schema())
           .set("tablename", relation.name())
-          .set("tableowner", relation.owner())
+          .set("tableowner", database.roleName(relation.owner()))
           .set("hasindexes", table != null && !DatabaseView.indexes(table).isEmpty())
           .set("hasrules", false)
           .set("hastriggers", table != null && PgClass.hasTriggers(table, database))

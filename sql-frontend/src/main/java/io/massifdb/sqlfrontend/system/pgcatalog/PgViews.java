@@ -25,7 +25,7 @@ public final class PgViews extends ListedTable {
       rows.add()
           .set("schemaname", relation.schema())
           .set("viewname", relation.name())
-          .set("viewowner", relation.owner())
+          .set("viewowner", database.roleName(relation.owner()))
           .set("definition", view == null ? null : new ObjectDefinitions(database).view(view));
     }
   }

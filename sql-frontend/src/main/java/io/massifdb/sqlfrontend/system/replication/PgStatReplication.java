@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.system.replication;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.value.DateTimes;
@@ -36,7 +37,7 @@ public final class PgStatReplication extends ListedTable {
         RowSet.Row row =
             rows.add()
                 .set("pid", session.processId())
-                .set("usesysid", database.roleOid(session.user()))
+                .set("usesysid", database.roleOid(Owner.named(session.user())))
                 .set("usename", session.user())
                 .set("application_name", session.applicationName());
         if (rights.isUnrestricted() || rights.has(PredefinedRole.READ_ALL_STATS)) {

@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.system.routine;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.sqlfrontend.system.DatabaseView;
@@ -22,14 +23,21 @@ public final class InformationRoutinePrivileges extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     for (RoutineDescriptor routine : RoutineRows.all(database)) {
       if (Privilege.ownerHas("execute", routine.privileges())) {
-        add(rows, database, routine, routine.owner(), routine.owner(), true);
+        add(
+            rows,
+            database,
+            routine,
+            database.roleName(routine.owner()),
+            database.roleName(routine.owner()),
+            true);
       }
       for (Privilege privilege : Privilege.grants(routine.privileges())) {
         add(
             rows,
             database,
             routine,
-            InformationTablePrivileges.name(privilege.grantorId(), routine.owner(), database),
+            InformationTablePrivileges.name(
+                privilege.grantorId(), database.roleName(routine.owner()), database),
             InformationTablePrivileges.name(privilege.roleId(), "PUBLIC", database),
             privilege.grantable());
       }
@@ -45,7 +53,7 @@ public final class InformationRoutinePrivileges extends ListedTable {
       boolean grantable) {
     boolean shown =
         (rolesOnly && grantee.equals("PUBLIC"))
-            ? database.context().rights().owns(grantor)
+            ? database.context().rights().owns(Owner.named(grantor))
             : InformationTablePrivileges.concerns(grantor, grantee, database);
     if (shown) {
       InformationRoutines.specific(rows, routine, database)
