@@ -74,3 +74,65 @@ SELECT nextval('notes_id_seq');
 RESET ROLE;
 DROP OWNED BY crossed_writer;
 DROP ROLE crossed_writer;
+-- DO NOTHING fails only for a row that gets as far as a deferrable key.
+CREATE TABLE seats (id int PRIMARY KEY, pos int UNIQUE DEFERRABLE, u int UNIQUE);
+INSERT INTO seats VALUES (1, 1, 1);
+INSERT INTO seats VALUES (1, 2, 2) ON CONFLICT DO NOTHING;
+INSERT INTO seats SELECT 2, 2, 2 WHERE false ON CONFLICT DO NOTHING;
+INSERT INTO seats VALUES (2, 2, 1) ON CONFLICT DO NOTHING;
+INSERT INTO seats VALUES (2, 2, 2) ON CONFLICT DO NOTHING;
+INSERT INTO seats VALUES (1, 1, 1) ON CONFLICT (pos) DO UPDATE SET u = 2;
+TABLE seats;
+-- A new partition's index is named after the columns of the parent's index.
+CREATE TABLE events (k int, a int, b int, UNIQUE (a, k)) PARTITION BY LIST (k);
+CREATE INDEX ON events (abs(k), b) INCLUDE (k);
+ALTER TABLE events RENAME a TO c;
+ALTER TABLE events RENAME b TO d;
+CREATE TABLE events_1 PARTITION OF events FOR VALUES IN (1);
+SELECT indexname FROM pg_indexes WHERE tablename = 'events_1' ORDER BY 1;
+ALTER TABLE events ALTER c TYPE bigint;
+CREATE TABLE events_2 PARTITION OF events FOR VALUES IN (2);
+SELECT indexname FROM pg_indexes WHERE tablename = 'events_2' ORDER BY 1;
+SELECT indexname FROM pg_indexes WHERE tablename = 'events_1' ORDER BY 1;
+-- A pruned partition needs no replica identity.
+INSERT INTO events VALUES (1, 1, 1), (2, 2, 2);
+ALTER TABLE events_1 REPLICA IDENTITY FULL;
+SET client_min_messages = error;
+CREATE PUBLICATION all_events FOR TABLE events;
+RESET client_min_messages;
+UPDATE events SET d = 3 WHERE k = 1;
+UPDATE events SET d = 3 WHERE k = 2;
+UPDATE events SET d = 3 WHERE d = 99;
+DELETE FROM events WHERE k = 7;
+DELETE FROM events WHERE false;
+DELETE FROM events USING seats WHERE k = id + 1;
+PREPARE purge (int) AS DELETE FROM events WHERE k = $1 AND d = 99;
+EXECUTE purge (1);
+EXECUTE purge (2);
+INSERT INTO events VALUES (1, 1, 1) ON CONFLICT (c, k) DO UPDATE SET d = 4;
+INSERT INTO events VALUES (2, 2, 2) ON CONFLICT (c, k) DO UPDATE SET d = 4;
+MERGE INTO events USING seats ON k = id + 1 WHEN MATCHED THEN DELETE;
+MERGE INTO events USING seats ON k = id + 1 WHEN MATCHED THEN DO NOTHING;
+SELECT * FROM events ORDER BY k;
+DROP PUBLICATION all_events;
+-- A row that MERGE moves is an updated row.
+CREATE TABLE moved (k int);
+CREATE FUNCTION log_moved() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO moved SELECT k FROM changed; RETURN NULL; END $$;
+CREATE TRIGGER log_moved AFTER UPDATE ON events REFERENCING NEW TABLE AS changed EXECUTE FUNCTION log_moved();
+MERGE INTO events USING seats ON k = id WHEN MATCHED THEN UPDATE SET k = 2;
+SELECT * FROM events_2 ORDER BY c;
+-- differs: PostgreSQL 15 hides the moved row from the trigger
+TABLE moved;
+-- Indexes can be rebuilt and dropped while deferred triggers wait.
+CREATE FUNCTION log_seat() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO moved VALUES (NEW.u); RETURN NULL; END $$;
+CREATE CONSTRAINT TRIGGER log_seat AFTER INSERT ON seats INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION log_seat();
+CREATE INDEX seats_abs ON seats (abs(u));
+BEGIN;
+INSERT INTO seats VALUES (7, 7, 77);
+REINDEX TABLE seats;
+DROP INDEX seats_abs;
+COMMIT;
+SELECT * FROM moved WHERE k > 70;
+ALTER TABLE seats RENAME u TO w;
+CREATE TABLE benches (LIKE seats INCLUDING INDEXES);
+SELECT indexname FROM pg_indexes WHERE tablename = 'benches' ORDER BY 1;

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param predicateChanged whether a routine behind the predicate has changed since the index was
 ///   built, so that a row outside the predicate may have an entry
 /// @param originalColumnNames what its keys and included columns were called before a column of the
-///   partitioned table was renamed; empty if none was renamed
+///   table was renamed; empty if none was renamed
 public record IndexDescriptor(
     int id,
     long oid,

@@ -12,6 +12,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The columns by which a consumer of changes finds a row, and the statements that need them.
 public final class ReplicaIdentity {
@@ -52,6 +53,15 @@ public final class ReplicaIdentity {
       }
       return;
     }
+    refusal(action, table, catalog)
+        .ifPresent(error -> {
+          throw error.get();
+        });
+  }
+
+  /// Makes the error of [#require] for a table that stores rows; empty if it may be changed.
+  public static Optional<Supplier<SqlException>> refusal(
+      Publication.Action action, TableDescriptor table, CatalogSnapshot catalog) {
     boolean update = action == Publication.Action.UPDATE;
     for (PublishedTable published : PublishedTable.of(table, catalog)) {
       if (!published.publication().actions().contains(action)) {
@@ -62,26 +72,31 @@ public final class ReplicaIdentity {
       List<Integer> identity = columnIds(table);
       String filter = published.filterSql();
       if (filter != null && !identity.containsAll(StoredText.ownColumns(filter))) {
-        throw new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
-            .withDetail(
-                "Column used in the publication WHERE expression is not part of the replica"
-                    + " identity.");
+        return Optional.of(() ->
+            new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
+                .withDetail(
+                    "Column used in the publication WHERE expression is not part of the replica"
+                        + " identity."));
       }
       if (!published.columnIds().isEmpty()
           && (isFull(table) || !published.columnIds().containsAll(identity))) {
-        throw new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
-            .withDetail("Column list used by the publication does not cover the replica identity.");
+        return Optional.of(() ->
+            new SqlException(SqlState.INVALID_COLUMN_REFERENCE, refusal)
+                .withDetail(
+                    "Column list used by the publication does not cover the replica identity."));
       }
       if (identity.isEmpty()) {
-        throw new SqlException(
-                SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-                refusal
-                    + " because it does not have a replica identity and publishes "
-                    + (update ? "updates" : "deletes"))
-            .withHint(
-                "To enable %s the table, set REPLICA IDENTITY using ALTER TABLE."
-                    .formatted(update ? "updating" : "deleting from"));
+        return Optional.of(() ->
+            new SqlException(
+                    SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+                    refusal
+                        + " because it does not have a replica identity and publishes "
+                        + (update ? "updates" : "deletes"))
+                .withHint(
+                    "To enable %s the table, set REPLICA IDENTITY using ALTER TABLE."
+                        .formatted(update ? "updating" : "deleting from")));
       }
     }
+    return Optional.empty();
   }
 }

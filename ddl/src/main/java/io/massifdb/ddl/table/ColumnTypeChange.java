@@ -41,7 +41,7 @@ final class ColumnTypeChange {
   static SchemaChange change(TableDescriptor table, AlterAction.SetType set, DdlContext context) {
     SchemaChange change =
         retype(
-            IndexColumnNames.beforeRetype(table, column(table, set.column()).id()),
+            IndexColumnNames.beforeRetype(table, column(table, set.column()).id(), context),
             new AlterAction.SetType(set.column(), set.type().plain(), set.using()),
             changesExpressions(table, set),
             context);

@@ -3,6 +3,7 @@ package io.massifdb.ddl.table;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.collect.Each;
@@ -12,52 +13,84 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// PostgreSQL names the index of a new partition after the columns of the parent's index, as they
-/// were called when that index was built. Migrations and dumps then refer to it by that name.
+/// PostgreSQL names the copy of an index, in a partition or by LIKE, after that index's columns as
+/// they were called when that index was built. Migrations and dumps then refer to it by that name.
 final class IndexColumnNames {
   private IndexColumnNames() {}
 
   /// Lets the indexes over a column remember its name, which is about to change.
   static TableDescriptor beforeRename(TableDescriptor table, int columnId, DdlContext context) {
-    if (!table.isPartitioned() || !context.values().isActive(FormatFeature.INDEX_COLUMN_NAMES)) {
+    if (!context.values().isActive(FormatFeature.INDEX_COLUMN_NAMES)) {
       return table;
     }
     return changed(
         table,
         it ->
-            it.uses(columnId) && it.originalColumnNames().isEmpty()
+            !it.primaryKey() && it.uses(columnId) && it.originalColumnNames().isEmpty()
                 ? it.withOriginalColumnNames(present(table, it, context))
                 : it);
   }
 
-  /// A change of type builds the indexes that read the column again, under the present names.
-  static TableDescriptor beforeRetype(TableDescriptor table, int columnId) {
-    return changed(
-        table,
-        it ->
-            !it.originalColumnNames().isEmpty() && reads(table, it, columnId)
-                ? it.withOriginalColumnNames(List.of())
-                : it);
+  /// A change of type builds the indexes that read the column again, under the present names. A
+  /// partition copies them from its parent again.
+  static TableDescriptor beforeRetype(TableDescriptor table, int columnId, DdlContext context) {
+    TableDescriptor result = table;
+    for (IndexDescriptor index : table.indexes()) {
+      if (!index.originalColumnNames().isEmpty() && reads(table, index, columnId)) {
+        boolean copied =
+            PartitionTree.parentIndex(table, index) != 0
+                && index
+                    .name()
+                    .equals(nameFor(result, index, index.originalColumnNames(), context));
+        String name =
+            copied ? nameFor(result, index, present(table, index, context), context) : index.name();
+        result = replaced(result, index.withName(name).withOriginalColumnNames(List.of()));
+      }
+    }
+    return result;
   }
 
-  /// Names a partition's new copy of an index.
+  /// Names the table's new copy of an index.
   static TableDescriptor afterCopy(
-      IndexDescriptor original, TableDescriptor partition, DdlContext before) {
+      IndexDescriptor original, TableDescriptor table, IndexDescriptor copy, DdlContext context) {
     List<String> names = original.originalColumnNames();
-    IndexDescriptor copy = partition.indexes().getLast();
-    if (names.isEmpty() || copy.primaryKey()) {
-      return partition;
+    return names.isEmpty()
+        ? table
+        : replaced(
+            table,
+            copy.withName(nameFor(table, copy, names, context)).withOriginalColumnNames(names));
+  }
+
+  /// Names the indexes that a new table has copied from another.
+  static TableDescriptor afterLike(
+      TableDescriptor source, TableDescriptor created, DdlContext context) {
+    TableDescriptor table = created;
+    for (IndexDescriptor original :
+        Each.filter(source.indexes(), it -> !it.originalColumnNames().isEmpty())) {
+      for (IndexDescriptor copy : table.indexes()) {
+        if (copy.originalColumnNames().isEmpty()
+            && copy.constraint() == original.constraint()
+            && copy.name().startsWith(created.name())
+            && TableParts.areAlike(source, original, created, copy, context)) {
+          table = afterCopy(original, table, copy, context);
+          break;
+        }
+      }
     }
-    String name =
-        before.freeName(
-            partition.schemaId(),
-            partition.name(),
-            names,
-            copy.constraint() ? "key" : "idx",
-            List.of());
-    return changed(
-        partition,
-        it -> it.id() == copy.id() ? it.withName(name).withOriginalColumnNames(names) : it);
+    return table;
+  }
+
+  private static String nameFor(
+      TableDescriptor table, IndexDescriptor index, List<String> columns, DdlContext context) {
+
+    String label = index.excludes() ? "excl" : index.constraint() ? "key" : "idx";
+    return context
+        .with(context.catalog().with(table.withoutIndex(index.id())))
+        .freeName(table.schemaId(), table.name(), columns, label, List.of());
+  }
+
+  private static TableDescriptor replaced(TableDescriptor table, IndexDescriptor index) {
+    return changed(table, it -> it.id() == index.id() ? index : it);
   }
 
   private static List<String> present(

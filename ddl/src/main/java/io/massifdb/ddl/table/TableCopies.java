@@ -217,6 +217,12 @@ final class TableCopies {
                         index(copy.source(), index), context.with(change.catalog())));
           }
         }
+        TableDescriptor named =
+            IndexColumnNames.afterLike(
+                copy.source(),
+                change.catalog().table(tableId).orElseThrow(),
+                context.with(change.catalog()));
+        change = change.then(SchemaChange.of(change.catalog().with(named)));
       }
       if (copy.has(Including.COMMENTS)) {
         change = change.then(comments(tableId, copy.source(), change));

@@ -29,7 +29,11 @@ public final class TableParts {
     TableDescriptor indexed = change.catalog().table(table.id()).orElseThrow();
     return change.then(
         SchemaChange.of(
-            change.catalog().with(IndexColumnNames.afterCopy(index, indexed, context))));
+            change
+                .catalog()
+                .with(
+                    IndexColumnNames.afterCopy(
+                        index, indexed, indexed.indexes().getLast(), context))));
   }
 
   /// Whether two indexes would be made by the same statement, but for the names.

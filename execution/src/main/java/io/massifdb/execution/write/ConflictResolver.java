@@ -52,6 +52,7 @@ final class ConflictResolver {
   private final WriteTriggers triggers;
   private final StaleRows stale;
   private final boolean rowByRow;
+  private final boolean meetsDeferrableKey;
 
   /// For the rows at hand, the table row that holds each arbiter key. DO NOTHING reads only the
   /// columns of the index entry.
@@ -83,15 +84,14 @@ final class ConflictResolver {
     this.arbiters =
         table.indexes().stream()
             .filter(IndexLayout::unique)
-            .filter(index ->
-                conflict.arbiters().isEmpty() || conflict.arbiters().contains(index.indexId()))
+            .filter(index -> conflict.isArbiter(index.indexId()))
             .toList();
     this.update = update;
+    this.meetsDeferrableKey = conflict.meetsDeferrableKey();
     this.exclusions =
         table.secondaries().stream()
             .filter(index -> index.excludes() && index.state().isPublic())
-            .filter(index ->
-                conflict.arbiters().isEmpty() || conflict.arbiters().contains(index.indexId()))
+            .filter(index -> conflict.isArbiter(index.indexId()))
             .map(index -> new Exclusion(table, index, context.data(), context.evaluation()))
             .toList();
     List<IndexLayout> deciding = new ArrayList<>(Each.filter(arbiters, it -> !it.primary()));
@@ -206,6 +206,12 @@ final class ConflictResolver {
   }
 
   private @Nullable Object[] insert(@Nullable Object[] row) {
+    if (meetsDeferrableKey) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as"
+              + " arbiters");
+    }
     if (checkOptions != null) {
       checkOptions.testChecks(batchOf(row));
     }

@@ -40,6 +40,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   private final LeafWriters leaves;
   private final ChangedRows changed;
   private final RowRouter router;
+  private final LeafIdentities identities;
   private final int width;
   private final Expressions newRow;
 
@@ -57,6 +58,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
     super(plan, input, plan.returning(), context);
     this.plan = plan;
     this.leaves = leaves;
+    this.identities = new LeafIdentities(plan, context.evaluation());
     this.changed = changed;
     this.router = new RowRouter(plan.routing(), context.evaluation());
     this.width = table.columns().size();
@@ -72,6 +74,12 @@ public final class PartitionedWriteOperator extends WritingOperator {
     this.bounds =
         new RowConstraints(
             table, Each.filter(checks, it -> it.kind() == CheckKind.PARTITION), context);
+  }
+
+  @Override
+  public void open() {
+    super.open();
+    identities.requireOfUnpruned();
   }
 
   @Override
@@ -134,12 +142,16 @@ public final class PartitionedWriteOperator extends WritingOperator {
   }
 
   private Insert insertInto(int leaf) {
+    if (plan.statement() instanceof Insert) {
+      identities.requireOfLeaf(leaf);
+    }
     return requireNonNull(plan.targets().get(leaf).insert());
   }
 
   /// @param oldRow where the old table row starts
   private SortedMap<Integer, Batch> byLeaf(Batch rows, int oldRow, boolean tracks) {
     SortedMap<Integer, Batch> groups = RowRouter.groups(rows, row -> leafOf(rows, row, oldRow));
+    groups.keySet().forEach(identities::requireOfLeaf);
     if (tracks) {
       groups.keySet().forEach(leaf -> changed.track(plan.targets().get(leaf).table()));
     }

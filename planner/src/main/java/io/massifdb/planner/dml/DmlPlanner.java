@@ -2,6 +2,7 @@ package io.massifdb.planner.dml;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableColumn;
@@ -9,6 +10,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.access.TableReads;
 import io.massifdb.planner.plan.Conflict;
@@ -32,6 +34,7 @@ import io.massifdb.sqlfrontend.bind.CheckKind;
 import io.massifdb.sqlfrontend.bind.Heading;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -318,10 +321,24 @@ public final class DmlPlanner {
     if (clause == null) {
       return null;
     }
-    List<Integer> arbiters = clause.arbiter() == null ? List.of() : List.of(clause.arbiter().id());
     ConflictUpdate update = clause.update();
-    return new Conflict(
-        arbiters, update == null ? new Conflict.Nothing() : action(update, descriptor, table));
+    Conflict.Action action =
+        update == null ? new Conflict.Nothing() : action(update, descriptor, table);
+    IndexDescriptor named = clause.arbiter();
+    List<IndexDescriptor> candidates = named == null ? descriptor.allIndexes() : List.of(named);
+    if (!Each.any(candidates, IndexDescriptor::isDeferrableKey)) {
+      return new Conflict(named == null ? List.of() : List.of(named.id()), false, action);
+    }
+    // PostgreSQL tries the keys in the order of their creation, up to the first deferrable one.
+    List<Integer> earlier =
+        candidates.stream()
+            .filter(it -> it.id() != descriptor.primary().id() || !descriptor.hasImplicitKey())
+            .filter(it -> it.isDeclaredUnique() || it.excludes())
+            .sorted(Comparator.comparingLong(IndexDescriptor::oid))
+            .takeWhile(it -> !it.isDeferrableKey())
+            .map(IndexDescriptor::id)
+            .toList();
+    return new Conflict(earlier, true, action);
   }
 
   private Conflict.Action action(

@@ -239,6 +239,7 @@ final class LeafWrites {
     List<Expression> pair = concat(toParent, shifted(toParent, row.size()));
     return new Conflict(
         arbiters,
+        whole.meetsDeferrableKey(),
         switch (whole.action()) {
           case Conflict.Nothing nothing -> nothing;
           case Conflict.Assignments action ->

@@ -1,7 +1,12 @@
 package io.massifdb.planner.dml;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.catalog.publication.ReplicaIdentity;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.partition.PartitionKeys;
@@ -13,8 +18,10 @@ import io.massifdb.planner.plan.Routing;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// Plans a change of a partitioned table: beside the plan that an ordinary table would get, one for
 /// each leaf ([LeafWrites]).
@@ -47,7 +54,25 @@ public final class PartitionWrites {
         moves,
         Each.any(targets, PartitionTarget::hasTriggers),
         targets,
-        numbers);
+        numbers,
+        identityErrors(statement, leaves, queries.catalog()));
+  }
+
+  private static Map<Long, Supplier<SqlException>> identityErrors(
+      BoundStatement.Change statement, List<TableDescriptor> leaves, CatalogSnapshot catalog) {
+    TableDescriptor table = statement.table();
+    boolean deletes = statement instanceof BoundStatement.Delete;
+    boolean updates = Each.any(assigned(statement), id -> !table.column(id).hidden());
+    if (!(deletes || updates)
+        || PublishedTable.publications(table.databaseId(), catalog).isEmpty()) {
+      return Map.of();
+    }
+    Publication.Action action = deletes ? Publication.Action.DELETE : Publication.Action.UPDATE;
+    Map<Long, Supplier<SqlException>> errors = new LinkedHashMap<>();
+    for (TableDescriptor leaf : leaves) {
+      ReplicaIdentity.refusal(action, leaf, catalog).ifPresent(it -> errors.put(leaf.id(), it));
+    }
+    return errors;
   }
 
   private static List<Integer> assigned(BoundStatement.Change statement) {

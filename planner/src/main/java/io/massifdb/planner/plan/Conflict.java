@@ -6,13 +6,20 @@ import org.jspecify.annotations.Nullable;
 
 /// `ON CONFLICT`: what an INSERT does about a row whose unique key exists.
 ///
-/// @param arbiters indexes (by id) whose conflicts are handled; empty = all of them
-public record Conflict(List<Integer> arbiters, Action action) {
+/// @param arbiters indexes (by id) whose conflicts are handled; empty = all of them, unless
+///   `meetsDeferrableKey`
+/// @param meetsDeferrableKey whether a deferrable key follows the arbiters. Such a key cannot tell
+///   yet whether a row conflicts, so a row that passes the arbiters fails
+public record Conflict(List<Integer> arbiters, boolean meetsDeferrableKey, Action action) {
   /// The correlation by which a [Query] sees `old table row ++ excluded table row`.
   public static final int ROW = -1;
 
   public Conflict {
     arbiters = List.copyOf(arbiters);
+  }
+
+  public boolean isArbiter(int indexId) {
+    return arbiters.contains(indexId) || (arbiters.isEmpty() && !meetsDeferrableKey);
   }
 
   /// What follows DO.

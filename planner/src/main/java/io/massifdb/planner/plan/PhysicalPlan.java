@@ -5,6 +5,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.program.ScanAggregation;
@@ -13,6 +14,7 @@ import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A statement ready to run: a tree of immutable nodes, each of which the executor turns into one
@@ -649,13 +651,15 @@ public sealed interface PhysicalPlan {
   /// @param firesRowTriggers whether one of the targets has triggers
   /// @param targets by the numbers of the routing
   /// @param leaves those numbers, by the id of the leaf
+  /// @param identityErrors by the id of each leaf whose replica identity does not allow the change
   record PartitionedWrite(
       Mutation statement,
       Routing routing,
       boolean moves,
       boolean firesRowTriggers,
       List<PartitionTarget> targets,
-      Map<Long, Integer> leaves)
+      Map<Long, Integer> leaves,
+      Map<Long, Supplier<SqlException>> identityErrors)
       implements Unary, Mutation {
     @Override
     public List<OutputColumn> columns() {

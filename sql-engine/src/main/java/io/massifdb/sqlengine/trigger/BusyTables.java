@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.trigger;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -39,7 +40,12 @@ final class BusyTables {
     for (long id : ids) {
       before.table(id).ifPresent(table -> requireTree(table, command, before, after));
     }
-    pending.forEach(id -> require(id, command, before, after, "has pending trigger events"));
+    for (long id : pending) {
+      TableDescriptor old = before.table(id).orElse(null);
+      if (old != null && after.table(id).filter(it -> fitsWaitingRows(old, it)).isEmpty()) {
+        throw inUse(command, old, "has pending trigger events");
+      }
+    }
   }
 
   /**
@@ -122,6 +128,17 @@ final class BusyTables {
   private static boolean hasSameShape(TableDescriptor old, TableDescriptor changed) {
     return old.columns().equals(changed.columns())
         && old.allIndexes().equals(changed.allIndexes())
+        && old.checks().equals(changed.checks())
+        && old.foreignKeys().equals(changed.foreignKeys());
+  }
+
+  /** The rows are written already, so indexes may be rebuilt, and dropped unless they are keys. */
+  private static boolean fitsWaitingRows(TableDescriptor old, TableDescriptor changed) {
+    List<Long> before = Each.map(old.allIndexes(), IndexDescriptor::oid);
+    List<Long> after = Each.map(changed.allIndexes(), IndexDescriptor::oid);
+    return old.visibleColumns().equals(changed.visibleColumns())
+        && before.containsAll(after)
+        && Each.all(old.allIndexes(), it -> !it.constraint() || after.contains(it.oid()))
         && old.checks().equals(changed.checks())
         && old.foreignKeys().equals(changed.foreignKeys());
   }

@@ -75,14 +75,7 @@ final class ConflictBinder {
         target.noteKeysRead(arbiter);
       }
     }
-    if (arbiter == null
-        ? table.indexes().stream().anyMatch(IndexDescriptor::isDeferrableKey)
-        : arbiter.isDeferrableKey()) {
-      throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as"
-              + " arbiters");
-    }
+
     if (arbiter != null && arbiter.excludes() && update != null) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE,

@@ -372,8 +372,12 @@ final class DmlTarget {
     requireIdentity(privilege);
   }
 
+  /// The executor checks the partitions of a table, once it knows which of them are pruned.
   private void requireIdentity(String privilege) {
-    if (!privilege.equals("insert") && !table.isView() && !isDefinition()) {
+    if (!privilege.equals("insert")
+        && !table.isView()
+        && !table.isPartitioned()
+        && !isDefinition()) {
       ReplicaIdentity.require(
           privilege.equals("update") ? Publication.Action.UPDATE : Publication.Action.DELETE,
           table,
