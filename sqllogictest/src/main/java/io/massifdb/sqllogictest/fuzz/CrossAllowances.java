@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 
 /// The documented differences that a case may meet. The summary of a run counts each by its name.
-/// In all of them the statement leaves no change in either server.
 final class CrossAllowances {
   /// A statement that matches `statement` and fails with this state and these words.
   private record Limit(String name, String statement, String state, String words) {}
@@ -13,8 +12,8 @@ final class CrossAllowances {
   private static final List<Limit> LIMITS =
       List.of(
           new Limit(
-              "a deferrable arbiter before the first row",
-              ".* ON CONFLICT .*",
+              "a row whose deferrable key it tries earlier",
+              ".* ON CONFLICT DO NOTHING.*",
               "55000",
               "deferrable"),
           new Limit(
@@ -26,7 +25,7 @@ final class CrossAllowances {
               "(USING expression)"),
           new Limit(
               "to rename a column or drop a part of a table while triggers are pending",
-              "DO .* RENAME u .*|DROP (INDEX|FUNCTION) .*",
+              "DO .* RENAME u .*|DROP FUNCTION .*",
               "55006",
               "pending trigger events"));
 
@@ -51,6 +50,18 @@ final class CrossAllowances {
         && pending.message().contains("has pending trigger events")
         && !(actual instanceof Failure other && other.state().matches("(XX|08|57).*"))) {
       return Optional.of("PostgreSQL refuses DDL while deferred checks are pending");
+    }
+    if (sql.contains(" ON CONFLICT DO NOTHING")
+        && expected instanceof Failure first
+        && first.message().contains("does not support deferrable")
+        && !(actual instanceof Failure second && !concernsARow(second))) {
+      return Optional.of("PostgreSQL refuses DO NOTHING beside a deferrable key");
+    }
+    if (sql.matches("ALTER TABLE \\w+ (DISABLE|ENABLE ALWAYS) TRIGGER \\w+")
+        && expected instanceof Failure first
+        && first.state().equals("42704")
+        && !(actual instanceof Failure)) {
+      return Optional.of("MassifDB only warns of a missing trigger");
     }
     if (sql.matches("(CREATE|ALTER|DROP) .*")
         && expected instanceof Failure first

@@ -95,9 +95,12 @@ final class CrossCampaign {
   private boolean batch(CrossServers servers, int batch) {
     Copy copy = copy(batch);
     List<Tree> steps = new CrossGenerator(Choices.of(seed, batch)).steps(copy);
-    Optional<Finding> found = new CrossRun(servers, this::count).play(steps);
+    CrossRun run = new CrossRun(servers, this::count);
+    Optional<Finding> found = run.play(steps);
     if (found.isEmpty()) {
-      if (copy != Copy.NONE) {
+      if (run.hasDiverged()) {
+        count("schemas that an allowed difference ended early");
+      } else if (copy != Copy.NONE) {
         count("schemas with an equal " + copy.name().toLowerCase(Locale.ROOT));
       }
       return true;

@@ -98,8 +98,10 @@ final class CrossRoutines {
     String call = function("next_" + table.name, "() RETURNS bigint", volatility, query) + "()";
     // PostgreSQL lets a volatile function see those rows also when a stable one calls it.
     // In PL/pgSQL it checks USAGE on a schema only for the session's first caller.
+    // A bare call there also keeps the policies of the transaction's first caller.
+    String result = draft.has(Feature.POLICIES) ? "(SELECT " + call + ")" : call;
     return choices.percent(25) && !call.startsWith("vault.")
-        ? function("via_" + table.name, "() RETURNS bigint", "STABLE", call) + "()"
+        ? function("via_" + table.name, "() RETURNS bigint", "STABLE", result) + "()"
         : call;
   }
 

@@ -31,6 +31,7 @@ final class CrossRun {
   private boolean hasSequences;
   private boolean inTransaction;
   private int sequencePosition;
+  private boolean diverged;
 
   /// The statement that has set the present role.
   private String role = SUPERUSER;
@@ -58,6 +59,11 @@ final class CrossRun {
         if (!step(step.text())) {
           effective.removeLast();
         }
+        if (diverged) {
+          assume(SUPERUSER);
+          CrossContents.check(actual, CrossContents.tables(actual), "CHECK TABLE");
+          return Optional.empty();
+        }
       }
       finish();
       return Optional.empty();
@@ -71,6 +77,12 @@ final class CrossRun {
               + roles);
       return Optional.of(new Finding(difference, played, effective, script.toString()));
     }
+  }
+
+  /// Whether MassifDB has committed an allowed statement that PostgreSQL refused. The case then
+  /// ended with CHECK TABLE.
+  boolean hasDiverged() {
+    return diverged;
   }
 
   private void prepare() throws CrossDifference {
@@ -162,8 +174,10 @@ final class CrossRun {
     Outcome second = actual.run(sql);
     Optional<String> limit = CrossAllowances.refusal(sql, second);
     if (limit.isPresent()) {
-      // PostgreSQL skips the statement, so the servers stay equal and the case goes on.
-      count.accept("allowed: MassifDB refuses " + limit.get());
+      count.accept(
+          failsAlike(sql, second)
+              ? "statements that failed"
+              : "allowed: MassifDB refuses " + limit.get());
       return false;
     }
     print(sql);
@@ -190,8 +204,20 @@ final class CrossRun {
             sql + "\nPostgreSQL: " + first.text() + "\nMassifDB:   " + second.text());
       }
       count.accept("allowed: " + why.get());
+      diverged |=
+          !inTransaction && sql.startsWith("INSERT") && !(second instanceof Outcome.Failure);
     }
     return succeeded;
+  }
+
+  /// Tries a statement that MassifDB has refused, and leaves no change, so that the case goes on.
+  private boolean failsAlike(String sql, Outcome refusal) throws CrossDifference {
+    require(expected, inTransaction ? "SAVEPOINT trial" : "BEGIN");
+    Outcome outcome = expected.run(sql);
+    require(expected, inTransaction ? "ROLLBACK TO trial" : "ROLLBACK");
+    return outcome instanceof Outcome.Failure first
+        && refusal instanceof Outcome.Failure second
+        && first.state().equals(second.state());
   }
 
   private static List<String> lines(Outcome.Rows rows) {

@@ -245,8 +245,19 @@ final class CrossStatements {
       return Tree.node(
           "",
           "MERGE INTO " + table.name + " USING (VALUES " + source + ") m (v) ON id = v ",
-          Tree.list(" ", clauses));
+          Tree.list(
+              " ",
+              set.startsWith("k") && watchesMovedRows()
+                  ? List.of(Tree.word("WHEN MATCHED THEN UPDATE SET n = v"))
+                  : clauses));
     };
+  }
+
+  /// PostgreSQL 15 leaves a row that MERGE moves to another partition out of the transition tables
+  /// of UPDATE. The recorded script `crossed-features` covers that case.
+  private boolean watchesMovedRows() {
+    return draft.defines("log_changed")
+        && draft.tables.stream().anyMatch(it -> it.partitionKey.contains("k"));
   }
 
   private Supplier<Tree> prepared(CrossTable table) {
