@@ -103,7 +103,10 @@ public final class CatalogTypes {
     }
     Extension owner = Extension.of(builtIn);
     return (owner == null && own instanceof TypeDescriptor)
-        ? order.precedes(own.schemaId(), SystemSchemas.PG_CATALOG, order.schemasForAddedName(name))
+        ? order.precedes(
+            own.schemaId(),
+            SystemSchemas.PG_CATALOG,
+            order.schemasForAddedName(name, it -> it.id() == own.id()))
         : order.hides(own.schemaId(), owner);
   }
 

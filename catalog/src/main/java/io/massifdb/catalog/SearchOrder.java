@@ -2,6 +2,7 @@ package io.massifdb.catalog;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -35,9 +36,12 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
   }
 
   /// The schemas to search for a name that a release added to `pg_catalog` when users could already
-  /// have taken it. An implicit `pg_catalog` then follows their permanent schemas.
-  public List<String> schemasForAddedName(List<String> name) {
-    if (name.size() > 1 || path.contains(SystemSchemas.PG_CATALOG)) {
+  /// have taken it. An implicit `pg_catalog` then follows their permanent schemas, unless the
+  /// user's object has an owner whom other roles need not trust.
+  public List<String> schemasForAddedName(List<String> name, Predicate<Relation> kind) {
+    if (name.size() > 1
+        || find(name, kind).filter(it -> !mayHideBuiltIn(it)).isPresent()
+        || path.contains(SystemSchemas.PG_CATALOG)) {
       return schemas(name);
     }
     int place = Math.min(1, path.size());
@@ -47,6 +51,17 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     List<String> schemas = new ArrayList<>(path);
     schemas.add(place, SystemSchemas.PG_CATALOG);
     return schemas;
+  }
+
+  /// A view or a domain runs its owner's code as whoever names it. The owner of a database may
+  /// still take the name of a type, since it can set the search path of every session there.
+  private boolean mayHideBuiltIn(Relation own) {
+    return own.owner().role(catalog).map(RoleDescriptor::superuser).orElse(true)
+        || (own instanceof TypeDescriptor
+            && catalog
+                .database(databaseId)
+                .filter(it -> it.owner().isSame(own.owner(), catalog))
+                .isPresent());
   }
 
   /// What the first of the schemas has.

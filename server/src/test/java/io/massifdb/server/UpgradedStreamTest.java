@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One slot reads the transactions from before, across and after the finalizing of version 7. */
+/** One slot reads the transactions from before, across and after the finalizing of an upgrade. */
 @Timeout(60)
 class UpgradedStreamTest {
   @Test
@@ -34,7 +34,7 @@ class UpgradedStreamTest {
           INSERT INTO streamed VALUES (1); COMMIT
           """);
       across.execute("BEGIN; UPDATE streamed SET id = 2");
-      admin.execute("SET CLUSTER SETTING version = '7'");
+      admin.execute("SET CLUSTER SETTING version = '8'");
       across.execute("UPDATE streamed SET id = 3; COMMIT");
       across.execute("BEGIN; UPDATE streamed SET id = 4; UPDATE streamed SET id = 5; COMMIT");
 

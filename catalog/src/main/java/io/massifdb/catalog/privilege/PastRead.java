@@ -4,7 +4,10 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.collect.Each;
 import java.util.Objects;
 
 /// Relates the objects that a transaction sees in the past to the rules of today.
@@ -49,7 +52,11 @@ public record PastRead(Rights reader, Source source) {
       return true;
     }
     Relation then = source.then().relation(relation.id()).orElse(relation);
-    return reader.catalog().relation(relation.id()).filter(it -> isSame(then, it)).isPresent()
+    return reader
+            .catalog()
+            .relation(relation.id())
+            .filter(it -> isSame(then, it) && arePartitionsOpen(then))
+            .isPresent()
         || reader.owns(newest(relation).owner());
   }
 
@@ -65,14 +72,38 @@ public record PastRead(Rights reader, Source source) {
   }
 
   /// A privilege that was granted after a column was dropped does not extend to that column.
-  boolean isOpen(TableDescriptor table, int columnId, Rights role) {
+  boolean isOpen(TableDescriptor table, int columnId) {
     TableDescriptor now = (TableDescriptor) newest(table);
-    if (role.owns(now.owner())
+    if (reader.owns(now.owner())
         || now.findColumn(columnId).filter(it -> it.state().isPublic()).isPresent()) {
       return true;
     }
-    CatalogSnapshot then = source.then();
-    return Rights.of(then, Owner.ofRole(role.id()).name(then), false)
-        .mayOnColumn("select", then.table(table.id()).orElse(table), columnId);
+    return readerThen()
+        .mayOnColumn("select", source.then().table(table.id()).orElse(table), columnId);
+  }
+
+  /// A privilege on a table does not extend to a partition that has left it. A dropped partition
+  /// counts as deleted rows for a role that could read them then.
+  private boolean arePartitionsOpen(Relation relation) {
+    if (!(relation instanceof TableDescriptor table) || !table.isPartitioned()) {
+      return true;
+    }
+    CatalogSnapshot today = reader.catalog();
+    for (TableDescriptor leaf : PartitionTree.leaves(source.then(), table)) {
+      TableDescriptor now = today.table(leaf.id()).orElse(null);
+      boolean open =
+          now == null
+              ? readerThen().may("select", table) || reader.owns(newest(leaf).owner())
+              : Each.any(PartitionTree.ancestors(today, now), it -> it.id() == table.id())
+                  || (reader.may("select", now) && !RowSecurity.restricts(now, reader));
+      if (!open) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private Rights readerThen() {
+    return Rights.of(source.then(), Owner.ofRole(reader.id()).name(source.then()), false);
   }
 }

@@ -246,7 +246,7 @@ public final class Rights {
 
   /// Whether the user has the privilege on the table or on this column of it.
   public boolean mayOnColumn(String privilege, TableDescriptor table, int columnId) {
-    return (past == null || past.isOpen(table, columnId, this))
+    return (past == null || past.isOpen(table, columnId))
         && (may(privilege, table)
             || granted(privilege, table).anyMatch(it -> it.columnId() == columnId));
   }

@@ -46,10 +46,15 @@ public final class IdAssignment {
    * nothing, and above the ids of the restored indexes, which come from the same counter.
    *
    * @param highestId that the backup's cluster had given out, if that is known
+   * @param sameCluster whether this cluster made the backup, so that roles still have their ids
    * @throws SqlException 3D000 if the database for a table does not exist
    */
-  public static IdMap of(Selection selection, CatalogSnapshot target, long highestId) {
+  public static IdMap of(
+      Selection selection, CatalogSnapshot target, long highestId, boolean sameCluster) {
     IdAssignment assignment = new IdAssignment(selection, target);
+    if (!selection.request().isOfCluster()) {
+      assignment.bindRoles(sameCluster);
+    }
     assignment.collect();
     assignment.bindByName();
     SortedSet<Long> renumbered = assignment.renumbered;
@@ -68,7 +73,7 @@ public final class IdAssignment {
   private void collect() {
     boolean withRoles = selection.request().isOfCluster();
     if (!withRoles) {
-      for (String owner : StandInRoles.needed(selection, target)) {
+      for (String owner : StandInRoles.needed(selection, existing::containsKey, target)) {
         source.role(owner).filter(it -> !it.isBootstrap()).ifPresent(it -> renumbered.add(it.id()));
       }
     }
@@ -92,13 +97,27 @@ public final class IdAssignment {
     }
   }
 
+  /**
+   * A namesake must not lend a superuser's rights to restored code, or be another of the backup's
+   * roles under a new name.
+   */
+  private void bindRoles(boolean sameCluster) {
+    for (RoleDescriptor role : source.allRoles()) {
+      target
+          .role(role.id())
+          .filter(_ -> sameCluster)
+          .or(() ->
+              target
+                  .role(role.name())
+                  .filter(it -> role.superuser() || !it.superuser())
+                  .filter(it -> !sameCluster || source.role(it.id()).isEmpty()))
+          .ifPresent(it -> existing.put(role.id(), it.id()));
+    }
+  }
+
   private void bindByName() {
     RestoreRequest request = selection.request();
-    if (!request.isOfCluster()) {
-      for (RoleDescriptor role : source.allRoles()) {
-        target.role(role.name()).ifPresent(it -> existing.put(role.id(), it.id()));
-      }
-    }
+
     for (DatabaseDescriptor database : selection.chosen().databases()) {
       if (request.isOfTables()) {
         String name = Objects.requireNonNullElse(request.database(), database.name());

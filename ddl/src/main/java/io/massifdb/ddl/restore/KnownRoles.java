@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -17,6 +18,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,7 +46,7 @@ final class KnownRoles {
   /// The target with the stand-in roles. Call it before [#within].
   CatalogSnapshot addStandIns() {
     CatalogSnapshot catalog = target;
-    for (String owner : StandInRoles.needed(selection, target)) {
+    for (String owner : StandInRoles.needed(selection, this::isMatched, target)) {
       RoleDescriptor old = selection.source().role(owner).orElse(null);
       if (old == null) {
         standIns.put(owner, owner); // a trusted user, who had no role in the backup either
@@ -64,8 +66,11 @@ final class KnownRoles {
   List<String> remarks() {
     return missing.stream()
         .map(role ->
-            "role \"%s\" does not exist: its privileges are left out, and \"%s\" owns its objects"
-                .formatted(role, heir(role)))
+            "role \"%s\" %s: its privileges and policies are left out, and \"%s\" owns its objects"
+                .formatted(
+                    role,
+                    target.role(role).isEmpty() ? "does not exist" : "is not the backup's role",
+                    heir(role)))
         .toList();
   }
 
@@ -125,15 +130,52 @@ final class KnownRoles {
     };
   }
 
-  /// Roles are matched by name, because the restoring cluster may be another.
+  /// Refuses an existing type or routine in the place of the backup's if another role controls it.
+  /// That role's code would run in the restored triggers and policies, and its DROP would take
+  /// columns along.
+  void requireTrustedOwner(Relation old, Relation present) {
+    RoleDescriptor owner = present.owner().role(target).orElse(null);
+    if (owner != null
+        && !owner.superuser()
+        && present.id() != old.id()
+        && matched(old.owner()).filter(owner.name()::equals).isEmpty()
+        && !StandInRoles.standsInFor(owner, old.owner().name(selection.source()))) {
+      throw new SqlException(
+              present instanceof RoutineDescriptor
+                  ? SqlState.DUPLICATE_FUNCTION
+                  : SqlState.DUPLICATE_OBJECT,
+              "%s \"%s\" already exists with another owner, \"%s\""
+                  .formatted(present.kindName(), present.name(), owner.name()))
+          .withHint(
+              "Review it and give it to its former owner, or restore into another database WITH"
+                  + " into_db.");
+    }
+  }
+
+  private boolean isMatched(long roleId) {
+    return ids.exists(roleId) && target.role(ids.id(roleId)).isPresent();
+  }
+
+  /// The name that an owner of the backup has in this cluster.
+  private Optional<String> matched(Owner old) {
+    String name = old.name(selection.source());
+    RoleDescriptor role = old.role(selection.source()).orElse(null);
+    if (role != null && isMatched(role.id())) {
+      return target.role(ids.id(role.id())).map(RoleDescriptor::name);
+    }
+    // A trusted user had no role in the backup, or has none here.
+    boolean trusted =
+        target.role(name).isPresent() ? role == null : name.equals(selection.request().user());
+    return trusted ? Optional.of(name) : Optional.empty();
+  }
+
   private Owner owner(Owner old) {
     String name = old.name(selection.source());
-    String user = selection.request().user();
-    if (name.equals(user) || target.role(name).isPresent()) {
-      return Owner.named(name);
+    Optional<String> matched = matched(old);
+    if (matched.isEmpty()) {
+      missing.add(name);
     }
-    missing.add(name);
-    return Owner.named(heir(name));
+    return Owner.named(matched.orElseGet(() -> heir(name)));
   }
 
   private List<Privilege> grants(List<Privilege> privileges) {
@@ -151,9 +193,7 @@ final class KnownRoles {
   }
 
   private boolean isKnown(long roleId) {
-    if (roleId == Privilege.PUBLIC
-        || roleId == Privilege.REVOKED_FROM_OWNER
-        || (ids.exists(roleId) && target.role(ids.id(roleId)).isPresent())) {
+    if (roleId == Privilege.PUBLIC || roleId == Privilege.REVOKED_FROM_OWNER || isMatched(roleId)) {
       return true;
     }
     selection.source().role(roleId).ifPresent(it -> missing.add(it.name()));

@@ -57,6 +57,9 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
       if (ids.exists(old.id())) {
         Descriptor wanted = renumbering.of(roles.withinParts(old));
         requireUsable(old, wanted, selection, target);
+        if (old instanceof Relation relation) {
+          roles.requireTrustedOwner(relation, target.relation(wanted.id()).orElseThrow());
+        }
         if (wanted instanceof SchemaDescriptor schema) {
           catalog = RestoredCollations.added(schema, catalog);
         } else if (wanted instanceof DatabaseDescriptor database) {

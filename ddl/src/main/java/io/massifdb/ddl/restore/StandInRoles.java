@@ -11,6 +11,7 @@ import io.massifdb.expression.type.SqlType;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 
 /// Decides which missing owners the restoring user must not replace. Views, routines and the
 /// expressions of tables run with their owner's rights, and the restoring user is a superuser. Such
@@ -22,11 +23,20 @@ final class StandInRoles {
   private StandInRoles() {}
 
   /// The names of the owners of code that the target lacks.
-  static SortedSet<String> needed(Selection selection, CatalogSnapshot target) {
+  ///
+  /// @param isMatched whether the target has a role for this id of the backup
+  static SortedSet<String> needed(
+      Selection selection, LongPredicate isMatched, CatalogSnapshot target) {
     SortedSet<String> owners = new TreeSet<>();
     for (Relation relation : selection.chosen().relations()) {
       String owner = relation.owner().name(selection.source());
-      if (holdsCode(relation) && target.role(owner).isEmpty()) {
+      boolean present =
+          selection
+              .source()
+              .role(owner)
+              .map(it -> isMatched.test(it.id()))
+              .orElseGet(() -> target.role(owner).isPresent());
+      if (!present && holdsCode(relation)) {
         owners.add(owner);
       }
     }
@@ -50,6 +60,10 @@ final class StandInRoles {
 
   private static boolean hasDomain(SqlType type) {
     return type.domain() != null || Each.any(TypeParts.of(type), StandInRoles::hasDomain);
+  }
+
+  static boolean standsInFor(RoleDescriptor role, String missing) {
+    return !role.login() && role.name().equals(PREFIX + missing);
   }
 
   /// The missing name stays free, so that an operator can still create that role.

@@ -394,4 +394,160 @@ class WhoseRightsTest {
           .containsExactly("massif");
     }
   }
+
+  @Test
+  void objectsKeepTheirOwnerWhenRolesExchangeNames() throws SQLException {
+    administer(
+        "CREATE ROLE @_a",
+        "CREATE ROLE @_b",
+        "GRANT SELECT ON t TO @_a",
+        "SET ROLE @_a",
+        "CREATE VIEW v AS TABLE t",
+        "CREATE FUNCTION who() RETURNS text SECURITY DEFINER RETURN current_user",
+        "RESET ROLE");
+    String query = "SELECT count(*) || who() FROM v";
+    assertThat(rows(admin, query)).containsExactly("2" + name + "_a");
+    administer("ALTER ROLE @_a RENAME TO @_c", "ALTER ROLE @_b RENAME TO @_a");
+    assertThat(rows(admin, query)).containsExactly("2" + name + "_c");
+    administer("DROP ROLE @_a");
+  }
+
+  @Test
+  void aRenameOfItsOwnerDoesNotChangeATable() throws SQLException {
+    administer(
+        "CREATE ROLE @_a", "ALTER TABLE t OWNER TO @_a", "BEGIN", "ALTER ROLE @_a RENAME TO @_b");
+    try (Connection other = CLUSTER.connect(0, "massif", name)) {
+      run(other, "COMMENT ON TABLE t IS 'changed meanwhile'");
+    }
+    administer("COMMIT");
+    assertThat(rows(admin, "SELECT tableowner FROM pg_tables WHERE tablename = 't'"))
+        .containsExactly(name + "_b");
+  }
+
+  @Test
+  void onlyASuperuserGivesARoleTheObjectsOfATrustedUser() throws SQLException {
+    try (Connection trusted = CLUSTER.connect(0, "roleless", name)) {
+      run(trusted, "CREATE TABLE left_behind AS SELECT 1");
+    }
+    administer("ALTER ROLE @ CREATEROLE", "CREATE ROLE @_a");
+    denied(user, "CREATE ROLE roleless");
+    denied(user, "ALTER ROLE " + name + "_a RENAME TO roleless");
+    administer("CREATE ROLE roleless", "SET ROLE roleless");
+    assertThat(rows(admin, "TABLE left_behind")).containsExactly("1");
+  }
+
+  @Test
+  void anOrdinaryRoleCannotHideABuiltInObject() throws SQLException {
+    run(
+        user,
+        "CREATE DOMAIN money AS text",
+        "CREATE VIEW pg_stat_database AS SELECT 'own' AS datname");
+    String query =
+        "SELECT '1'::money::text || ' ' || count(*) FROM pg_stat_database WHERE datname = 'own'";
+    assertThat(rows(admin, query)).containsExactly("$1.00 0");
+    administer("ALTER DATABASE @ OWNER TO @");
+    assertThat(rows(admin, query)).containsExactly("1 0");
+    administer("ALTER ROLE @ SUPERUSER");
+    assertThat(rows(admin, query)).containsExactly("1 1");
+    administer("ALTER ROLE @ NOSUPERUSER");
+    assertThat(rows(admin, query)).containsExactly("1 0");
+  }
+
+  @Test
+  void thePastOfATableDoesNotOpenItsFormerPartitions() throws Exception {
+    for (String table : List.of("p", "q", "r")) {
+      administer(
+          "CREATE TABLE %1$s (i int) PARTITION BY LIST (i); CREATE TABLE %1$s1 PARTITION OF %1$s DEFAULT; INSERT INTO %1$s VALUES (1)"
+              .formatted(table));
+    }
+    administer("GRANT SELECT ON p, r TO @");
+    String then = moment();
+    administer("ALTER TABLE p DETACH PARTITION p1", "DROP TABLE q1, r1", "GRANT SELECT ON q TO @");
+    denied(user, "SELECT * FROM p" + then);
+    denied(user, "SELECT * FROM q" + then);
+    assertThat(rows(user, "SELECT * FROM r" + then)).containsExactly("1");
+    administer("GRANT SELECT ON p1 TO @");
+    assertThat(rows(user, "SELECT * FROM p" + then)).containsExactly("1");
+  }
+
+  @Test
+  void viewsAndDefinersDoNotLendADroppedColumn() throws Exception {
+    administer(
+        "CREATE VIEW whole AS SELECT to_json(t) FROM t",
+        "CREATE FUNCTION one() RETURNS json SECURITY DEFINER LANGUAGE sql AS 'SELECT to_json(t)"
+            + " FROM t'");
+    String then = moment();
+    administer("ALTER TABLE t DROP v", "GRANT SELECT ON t, whole TO @");
+    denied(user, "SELECT * FROM whole" + then);
+    denied(user, "SELECT one() FROM t" + then);
+  }
+
+  @Test
+  void aRewriteAsTheOwnerFailsRatherThanMissHiddenRows() throws SQLException {
+    run(
+        user,
+        "CREATE TABLE own (i int, j int CHECK (j > 0))",
+        "INSERT INTO own VALUES (1, 1)",
+        "ALTER TABLE own ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY");
+    administer(
+        "CREATE TYPE letter AS ENUM ('a', 'b')",
+        "GRANT SELECT ON t TO @",
+        "ALTER TABLE t ENABLE ROW LEVEL SECURITY",
+        "CREATE FUNCTION look_up(int) RETURNS letter STABLE RETURN (SELECT v::letter FROM t WHERE"
+            + " id = $1)");
+    String retype = "ALTER TABLE own ALTER i TYPE letter USING look_up(i)";
+    denied(admin, retype);
+    administer("ALTER TABLE t DISABLE ROW LEVEL SECURITY", retype);
+    assertThat(rows(admin, "SELECT i || current_setting('row_security') FROM own"))
+        .containsExactly("aon");
+  }
+
+  @Test
+  void aRestoreFollowsRenamedRolesAndDistrustsASuperuserNamesake() throws SQLException {
+    administer(
+        "CREATE ROLE @_a",
+        "CREATE ROLE @_b",
+        "CREATE FUNCTION a() RETURNS text SECURITY DEFINER RETURN current_user",
+        "CREATE FUNCTION b() RETURNS text SECURITY DEFINER RETURN current_user",
+        "ALTER FUNCTION a OWNER TO @_a",
+        "ALTER FUNCTION b OWNER TO @_b",
+        "CREATE POLICY p ON t AS RESTRICTIVE TO @_a USING (false)");
+    try (var _ = NodeDestinations.mount("renamed", new SimulatedDestinations())) {
+      administer(
+          "BACKUP DATABASE @ INTO 'renamed://b'",
+          "ALTER ROLE @_a RENAME TO @_c",
+          "CREATE ROLE @_a",
+          "DROP OWNED BY @_b",
+          "DROP ROLE @_b",
+          "CREATE ROLE @_b SUPERUSER",
+          "RESTORE DATABASE @ FROM LATEST IN 'renamed://b' WITH new_db_name = 'renamed'");
+    }
+    try (Connection restored = CLUSTER.connect(0, "massif", "renamed")) {
+      assertThat(rows(restored, "SELECT concat_ws(' ', a(), b(), roles) FROM pg_policies"))
+          .containsExactly("@_c restored_@_b {@_c}".replace("@", name));
+    }
+  }
+
+  @Test
+  void aRestoredTableDoesNotAdoptAnotherRolesRoutineOrType() throws SQLException {
+    String function = "CREATE FUNCTION ok() RETURNS boolean STABLE RETURN true";
+    String type = "CREATE TYPE letter AS ENUM ('a')";
+    String restore = "RESTORE TABLE t FROM LATEST IN 'adopted://b'";
+    administer(function, type, "ALTER TABLE t ADD l letter", "CREATE POLICY p ON t USING (ok())");
+    try (var _ = NodeDestinations.mount("adopted", new SimulatedDestinations())) {
+      administer(
+          "BACKUP TABLE t INTO 'adopted://b'",
+          "DROP TABLE t",
+          "DROP FUNCTION ok",
+          "DROP TYPE letter");
+      run(user, function);
+      assertThatThrownBy(() -> administer(restore))
+          .hasFieldOrPropertyWithValue("SQLState", "42723");
+      run(user, "DROP FUNCTION ok", type);
+      assertThatThrownBy(() -> administer(restore))
+          .hasFieldOrPropertyWithValue("SQLState", "42710");
+      administer("ALTER TYPE letter OWNER TO massif", restore);
+    }
+    assertThat(rows(admin, "TABLE t")).hasSize(2);
+  }
 }

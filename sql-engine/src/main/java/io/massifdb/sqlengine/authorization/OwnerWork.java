@@ -5,6 +5,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -19,6 +20,17 @@ public record OwnerWork(SessionContext session, SessionTransaction transaction) 
   public <T extends @Nullable Object> T get(RunAs role, Supplier<T> work) {
     return switch (role) {
       case RunAs.Caller _ -> work.get();
+      case RunAs.InPlaceOfCaller(Owner owner) -> {
+        Rights caller = session.user().rights();
+        yield restrictedAs(
+            owner,
+            () -> {
+              if (!owner.name(caller.catalog()).equals(caller.user())) {
+                session.settings().set("row_security", "off", /* local= */ false);
+              }
+              return work.get();
+            });
+      }
       case RunAs.OwningRole(Owner owner, boolean restricted) ->
           restricted ? restrictedAs(owner, work) : session.user().as(owner, work);
     };

@@ -20,6 +20,10 @@ public sealed interface RunAs {
   /// @param restricted whether the code must leave nothing behind in the session
   record OwningRole(Owner role, boolean restricted) implements RunAs {}
 
+  /// Restricted work that also computes what another role has written in its statement. It fails
+  /// where a policy would hide rows from the owner, since the other role may count on them.
+  record InPlaceOfCaller(Owner role) implements RunAs {}
+
   /// For the checks and actions of a key. As in PostgreSQL they are not restricted, because an
   /// action may queue deferred triggers.
   static RunAs forKeyOf(TableDescriptor table) {
@@ -28,7 +32,7 @@ public sealed interface RunAs {
 
   /// For maintenance that evaluates the object's definitions. A partition also carries those of its
   /// ancestors, so an ancestor's owner replaces an owner who has that role's rights and more.
-  static RunAs ownerOf(Relation object, CatalogSnapshot catalog) {
+  static OwningRole ownerOf(Relation object, CatalogSnapshot catalog) {
     Owner role = object.owner();
     if (object instanceof TableDescriptor table) {
       for (TableDescriptor ancestor : PartitionTree.ancestors(catalog, table)) {

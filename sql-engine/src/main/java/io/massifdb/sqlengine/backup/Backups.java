@@ -81,7 +81,7 @@ public final class Backups {
     return destinations.open(uri);
   }
 
-  String clusterId() {
+  public String clusterId() {
     return clusterId;
   }
 

@@ -129,7 +129,10 @@ public final class RestoreCommand {
         new RestoreRequest(targets, database, skipped, session.user().current());
     Selection selection = Selection.of(source, request);
     new Coverage(chain).require(selection.owners(), source);
-    IdMap ids = IdAssignment.of(selection, target, IdCounter.highest(chain.last().systemEntries()));
+    boolean sameCluster = chain.last().clusterId().equals(services.backups().clusterId());
+    IdMap ids =
+        IdAssignment.of(
+            selection, target, IdCounter.highest(chain.last().systemEntries()), sameCluster);
     List<String> remarks =
         new ArrayList<>(new Publishing(services, selection, ids).check().remarks());
     remarks.addAll(names.remarks(statement.targets()));

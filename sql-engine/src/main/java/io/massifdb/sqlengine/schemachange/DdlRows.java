@@ -210,7 +210,7 @@ final class DdlRows {
     }
   }
 
-  private RunAs ownerOf(long id) {
+  private RunAs.OwningRole ownerOf(long id) {
     CatalogSnapshot catalog = transaction.catalog();
     return RunAs.ownerOf(catalog.relation(id).orElseThrow(), catalog);
   }
@@ -220,11 +220,13 @@ final class DdlRows {
   private RunAs rewriter(
       long tableId, boolean movesKeys, Statement statement, CatalogSnapshot before) {
     TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
-    return statement instanceof Statement.Alter
-            && !StoredCode.runsInRewrite(
-                before.table(tableId).orElse(table), table, movesKeys, transaction.catalog())
-        ? RunAs.CALLER
-        : ownerOf(tableId);
+    if (!(statement instanceof Statement.Alter)) {
+      return ownerOf(tableId);
+    }
+    return StoredCode.runsInRewrite(
+            before.table(tableId).orElse(table), table, movesKeys, transaction.catalog())
+        ? new RunAs.InPlaceOfCaller(ownerOf(tableId).role())
+        : RunAs.CALLER;
   }
 
   private String qualified(long tableId) {

@@ -54,7 +54,7 @@ public final class SystemTables {
   /// The schemas to search for a relation, with `pg_catalog` where its table of that name stands.
   public List<String> schemas(List<String> name, SearchOrder order) {
     return find(SystemSchemas.PG_CATALOG, name.getLast()).filter(SystemTable::yields).isPresent()
-        ? order.schemasForAddedName(name)
+        ? order.schemasForAddedName(name, SearchOrder::isRelation)
         : order.schemas(name);
   }
 
