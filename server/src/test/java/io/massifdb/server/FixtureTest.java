@@ -71,6 +71,7 @@ class FixtureTest {
         Connection session = cluster.connect(1, "massif")) {
       checkWritten(session);
       checkDefinitions(session);
+      checkOwner(session);
     }
     Path data = directory.resolve("node1");
     assertThat(data.resolve("format")).hasContent(Integer.toString(StoreFormat.CURRENT));
@@ -105,6 +106,8 @@ class FixtureTest {
               "CREATE INDEX jobs_state ON jobs (state)",
               "ALTER TABLE late ALTER COLUMN id TYPE bigint",
               "CREATE TABLE written AS SELECT id FROM rich WHERE balance = 123456",
+              "CREATE ROLE heir",
+              "ALTER TABLE keyless OWNER TO heir",
               "REFRESH MATERIALIZED VIEW totals")) {
         statement.execute(sql);
       }
@@ -138,6 +141,17 @@ class FixtureTest {
         .containsExactly("8");
     assertThat(rows(session, "INSERT INTO shop.orders (account) VALUES (5) RETURNING number > 1"))
         .containsExactly("t");
+  }
+
+  /** The table has stored its owner's name, unless the newest format was active then. */
+  private static void checkOwner(Connection session) throws SQLException {
+    try (Statement statement = session.createStatement()) {
+      statement.execute("ALTER ROLE heir RENAME TO second");
+      statement.execute("ALTER ROLE second RENAME TO third");
+      statement.execute("CREATE ROLE heir");
+    }
+    assertThat(rows(session, "SELECT tableowner FROM pg_tables WHERE tablename = 'keyless'"))
+        .containsExactly("third");
   }
 
   private static void checkWritten(Connection session) throws SQLException {
