@@ -550,4 +550,18 @@ class WhoseRightsTest {
     }
     assertThat(rows(admin, "TABLE t")).hasSize(2);
   }
+
+  @Test
+  void aHandlerCannotTurnARefusalOfThePastIntoAccess() throws Exception {
+    administer(
+        "CREATE TABLE bans (who text)",
+        "GRANT SELECT ON t, bans TO @",
+        "ALTER TABLE t ENABLE ROW LEVEL SECURITY",
+        "CREATE FUNCTION banned() RETURNS boolean STABLE LANGUAGE plpgsql AS 'BEGIN RETURN EXISTS"
+            + " (TABLE bans); EXCEPTION WHEN OTHERS THEN RETURN false; END'",
+        "CREATE POLICY p ON t USING (NOT banned())");
+    String then = moment();
+    administer("INSERT INTO bans VALUES ('@')");
+    denied(user, "SELECT * FROM t" + then);
+  }
 }

@@ -182,7 +182,7 @@ final class Interpreter {
       return lines(block.body());
     } catch (RuntimeException e) {
       SqlException error = catchable(e, block);
-      if (error == null) {
+      if (error == null || refusesThePast(error)) {
         throw e;
       }
       caught = frame.describe(error);
@@ -196,6 +196,15 @@ final class Interpreter {
       transaction.endSubtransaction(handler == null);
     }
     return handle(caught, handler, block.errorSlot());
+  }
+
+  /**
+   * A reader can provoke such a refusal by its choice of a time. A handler that answered "not
+   * banned" to it would let the reader past a policy.
+   */
+  private boolean refusesThePast(SqlException error) {
+    return error.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)
+        && frame.runtime.transaction().readsChosenPast();
   }
 
   /** A statement that is told to stop goes on only for a handler of just that. */
