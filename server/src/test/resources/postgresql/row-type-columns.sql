@@ -43,7 +43,6 @@ CREATE TABLE part (a int, b int);
 ALTER TABLE trail ADD p part;
 UPDATE trail SET p = ROW(id, 0);
 ALTER TABLE part DROP a;
--- differs: stored rows keep a dropped column
 SELECT p::text FROM trail ORDER BY id;
 ALTER TABLE copied ADD p part;
 DROP TABLE part, trail, copied;

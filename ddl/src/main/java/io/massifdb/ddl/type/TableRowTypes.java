@@ -33,6 +33,10 @@ public final class TableRowTypes {
     SchemaChange result = change;
     for (TableDescriptor changed : change.catalog().tablesChangedSince(context.catalog())) {
       TableDescriptor table = result.catalog().table(changed.id()).orElseThrow();
+      context
+          .catalog()
+          .table(table.id())
+          .ifPresent(it -> CopiedRowTypes.requireStillRight(it, changed, change.catalog()));
       Predicate<Long> unnamed = id -> !named || isTemporary(id, change.catalog());
       if (table.rowTypeTables().stream().anyMatch(unnamed)) {
         table = table.withoutRowTypesOf(unnamed);
@@ -93,27 +97,23 @@ public final class TableRowTypes {
             context);
   }
 
-  private static boolean isSame(SqlType one, SqlType other) {
+  static boolean isSame(SqlType one, SqlType other) {
     return one.catalogOid() == other.catalogOid()
         && one.typmod() == other.typmod()
         && Objects.equals(one.collation(), other.collation());
   }
 
-  /** A column of the table was dropped, and stored rows still have it. */
+  /**
+   * A column of the table was dropped, and stored rows have it until {@link DroppedFields} converts
+   * them.
+   */
   private static SchemaChange detached(
       TableDescriptor table, List<TableDescriptor> users, CatalogSnapshot catalog) {
     SchemaChange change = SchemaChange.of(catalog);
     for (TableDescriptor user : users) {
       TableDescriptor plain =
           user.withoutRowTypesOf(id -> id == table.id()).withVersion(user.version() + 1);
-      change =
-          change
-              .then(SchemaChange.of(change.catalog().with(plain)))
-              .with(
-                  new SchemaChange.Notice(
-                      "01000",
-                      "columns of table \"%s\" that had the row type of \"%s\" keep their fields, and are now of type record"
-                          .formatted(user.name(), table.name())));
+      change = change.then(SchemaChange.of(change.catalog().with(plain)));
     }
     return change;
   }

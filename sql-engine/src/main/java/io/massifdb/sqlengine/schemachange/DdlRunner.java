@@ -13,6 +13,7 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.table.Truncation;
+import io.massifdb.ddl.type.DroppedFields;
 import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -31,6 +32,7 @@ import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -143,6 +145,7 @@ public final class DdlRunner {
       return;
     }
     change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
+    List<String> conversions = DroppedFields.conversions(before, change.catalog());
     change =
         TableRowTypes.settled(
             change, services.settings().isActive(FormatFeature.TABLE_ROW_TYPES), context);
@@ -174,7 +177,10 @@ public final class DdlRunner {
     RowRewrite.requireAlone(change);
     change = IndexIds.madeUnique(before, change, context.newId());
     Set<Long> knownEmpty = new TreeSet<>();
-    boolean alone = onlyStatement && !PartitionUpkeep.spansTree(before, change.catalog());
+    boolean alone =
+        onlyStatement
+            && conversions.isEmpty()
+            && !PartitionUpkeep.spansTree(before, change.catalog());
     // A job has no session in which to evaluate expressions.
     boolean inJob = alone && !indexesExpressions(change);
     Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);
@@ -197,6 +203,9 @@ public final class DdlRunner {
     planGeneratedColumns(before, after);
     SchemaChange made = change;
     journal.adapting(made, before, () -> rows.adapt(statement, made, before, own, knownEmpty));
+    for (String conversion : conversions) {
+      changeCatalog(SqlParser.parseOne(conversion).statement(), false, sql, arguments);
+    }
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
   }
 

@@ -90,6 +90,7 @@ public final class Coercion {
               null,
               "You will need to rewrite or cast the expression."));
     }
+    OutdatedRows.requireFit(value, to, binding.context().catalog());
     return assign(value, to);
   }
 
@@ -170,6 +171,10 @@ public final class Coercion {
     }
     if (StoredNames.isQualified(value, to) && !binding.resolutions().areKept()) {
       return StoredNames.oids(value, to, binding);
+    }
+    // A bare record may also be the result of a routine, whose names are its own.
+    if (to.domain() != null || (to.user() instanceof RowType named && named.isNamed())) {
+      OutdatedRows.requireFit(value, to, binding.context().catalog());
     }
     List<Value> fields = value.fields();
     RowType row = to.row();

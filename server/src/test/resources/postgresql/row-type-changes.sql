@@ -1,0 +1,57 @@
+-- Stored rows lose a dropped column of their table
+CREATE TABLE person (id int, fax text, name text);
+CREATE TABLE history (n int PRIMARY KEY, old person, "New" person CHECK (("New").id > 0));
+CREATE INDEX ON history (((old).name));
+CREATE TABLE parted (n int, old person) PARTITION BY LIST (n);
+CREATE TABLE parted_rest PARTITION OF parted DEFAULT;
+INSERT INTO history VALUES (1, '(1,555,Ann)', NULL), (2, '(,,)', '(2,556,Bob)');
+INSERT INTO parted SELECT n, old FROM history;
+BEGIN;
+ALTER TABLE person DROP fax;
+ROLLBACK;
+SELECT old::text FROM history ORDER BY n;
+ALTER TABLE person DROP fax;
+ALTER TABLE person ADD mail text;
+INSERT INTO person VALUES (3, 'Cy', 'c@x');
+INSERT INTO history SELECT 3, person, ROW(person.*)::person FROM person;
+SELECT to_json(history)::text, pg_typeof(old)::text FROM history ORDER BY n;
+SELECT n FROM history WHERE (old).name = 'Ann';
+ALTER TABLE person DROP mail, ADD phone text;
+SELECT to_json(history)::text FROM history ORDER BY n;
+SELECT to_json(parted)::text FROM parted ORDER BY n;
+ALTER TABLE person ADD height numeric;
+UPDATE parted SET old.height = 1.5;
+ALTER TABLE person DROP phone, ALTER height TYPE int;
+SELECT to_json(parted)::text FROM parted ORDER BY n;
+CREATE TABLE crowd (people person[]);
+-- differs: rows within arrays are not rewritten
+ALTER TABLE person DROP phone;
+-- A type that holds a table's columns keeps them in place
+CREATE TABLE item (a int, x text, y text);
+CREATE DOMAIN an_item AS item;
+ALTER TABLE item RENAME x TO t;
+SELECT ((1, 'one', 'two')::item::an_item).y;
+-- differs: the domain's field x would be another column
+ALTER TABLE item RENAME y TO x;
+ALTER TABLE item ADD z text;
+-- differs: the domain knows its fields by place
+ALTER TABLE item DROP t;
+CREATE TABLE amount (k int, n int);
+CREATE TYPE wrapped AS (o amount);
+CREATE TABLE amounts (w wrapped);
+ALTER TABLE amount ALTER n TYPE numeric;
+-- An outdated copy of a row type takes no rows of the table
+CREATE TABLE site (code int, street text, town text);
+CREATE TABLE twin (LIKE site);
+CREATE DOMAIN a_site AS site;
+CREATE TYPE visit AS (s site);
+CREATE TABLE visits (d a_site, v visit);
+INSERT INTO site VALUES (1, 'High St', 'Ely');
+INSERT INTO visits SELECT site, ROW(site)::visit FROM site;
+ALTER TABLE site DROP street, ADD land text;
+-- differs: the domain has the old columns
+INSERT INTO visits (d) SELECT site FROM site;
+-- differs: the field has the old columns
+INSERT INTO visits (v) SELECT ROW(site)::visit FROM site;
+-- differs: the field has the old columns
+UPDATE visits SET v.s = site FROM site;
