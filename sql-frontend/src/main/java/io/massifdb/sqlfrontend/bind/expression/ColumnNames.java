@@ -44,20 +44,42 @@ public final class ColumnNames {
 
   /// The column that a name means; null when it means none.
   public @Nullable Attribute find(Expr.ColumnRef name) {
+    Attribute found = find(name, false);
+    return found != null
+            || !hasLastResort()
+            || isWholeRow(name)
+            || new VariableNames(scope).has(name)
+        ? found
+        : find(name, true);
+  }
+
+  private @Nullable Attribute find(Expr.ColumnRef name, boolean lastResort) {
     List<String> parts = name.parts();
     if (parts.size() > 1) {
-      Found found = entry(parts.subList(0, parts.size() - 1), name.position());
+      Found found = entry(parts.subList(0, parts.size() - 1), name.position(), lastResort);
       return found == null
           ? null
           : only(found.names.find(found.entry.attributes(), parts.getLast()), name);
     }
     for (Scope around = scope; around != null; around = around.parent()) {
+      if (around.names().isLastResort() && !lastResort) {
+        continue;
+      }
       Attribute found = only(around.names().find(around.names().columns(), parts.getLast()), name);
       if (found != null) {
         return found;
       }
     }
     return null;
+  }
+
+  private boolean hasLastResort() {
+    for (Scope around = scope; around != null; around = around.parent()) {
+      if (around.names().isLastResort()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static @Nullable Attribute only(List<Attribute> found, Expr.ColumnRef name) {
@@ -117,15 +139,20 @@ public final class ColumnNames {
   }
 
   private boolean isColumn(Expr.ColumnRef name) {
-    return find(name) != null
-        || (name.parts().size() == 1 && entry(name.parts(), name.position()) != null);
+    return find(name) != null || isWholeRow(name);
+  }
+
+  private boolean isWholeRow(Expr.ColumnRef name) {
+    return name.parts().size() == 1 && entry(name.parts(), name.position(), false) != null;
   }
 
   private @Nullable Value rowVariable(Expr.Star star) {
     List<String> name = star.qualifier();
     Value variable =
         name.isEmpty() ? null : new VariableNames(scope).find(name, star.position(), () -> false);
-    return variable == null || !variable.type().hasFields() || entry(name, star.position()) != null
+    return variable == null
+            || !variable.type().hasFields()
+            || entry(name, star.position(), false) != null
         ? null
         : variable;
   }
@@ -245,6 +272,11 @@ public final class ColumnNames {
   private record Found(Namespace names, RangeEntry entry) {}
 
   private @Nullable Found entry(List<String> name, int position) {
+    Found found = entry(name, position, false);
+    return found != null ? found : entry(name, position, true);
+  }
+
+  private @Nullable Found entry(List<String> name, int position, boolean lastResort) {
     BindContext context = binding.context();
     List<String> parts =
         name.size() < 3
@@ -253,6 +285,9 @@ public final class ColumnNames {
                 position,
                 () -> CatalogNames.withoutDatabase(name, context.catalog(), context.databaseId()));
     for (Scope around = scope; around != null; around = around.parent()) {
+      if (around.names().isLastResort() && !lastResort) {
+        continue;
+      }
       RangeEntry found = null;
       for (RangeEntry entry : around.names().entries()) {
         if (answers(entry, parts)) {

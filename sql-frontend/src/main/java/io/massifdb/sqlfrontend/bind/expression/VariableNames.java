@@ -36,6 +36,16 @@ final class VariableNames {
         : Inlining.argument(parameter, body, binding);
   }
 
+  /// Whether the name is that of a variable, or of a field that one has.
+  boolean has(Expr.ColumnRef name) {
+    Variables.Found found = variables.find(name.parts());
+    if (found == null || found.parts() == name.parts().size()) {
+      return found != null;
+    }
+    RowType row = parameter(new Expr.Parameter(found.parameter(), name.position())).type().row();
+    return row != null && row.indexOf(name.parts().get(found.parts())) >= 0;
+  }
+
   /// Null when the name means no variable.
   ///
   /// @param isColumn asked only of a name that a variable has

@@ -66,10 +66,13 @@ public final class Joins {
   }
 
   /// PostgreSQL's ON sees the two sides alone. Released versions also let it see earlier items of
-  /// FROM, which comes second here.
+  /// FROM, which here come after outer queries and variables.
   public RexNode condition(Expr on, Namespace sides) {
     Scope around = scope.in(Clause.JOIN);
-    Scope inner = before.entries().isEmpty() ? around : around.seeing(before).defining(Map.of());
+    Scope inner =
+        before.entries().isEmpty()
+            ? around
+            : around.seeing(before.asLastResort()).defining(Map.of());
     return new ExpressionBinder(inner.seeing(sides)).condition(on, "JOIN/ON");
   }
 

@@ -20,10 +20,16 @@ public final class Namespace {
 
   private final List<RangeEntry> entries;
   private final List<Attribute> columns;
+  private final boolean lastResort;
   private final IdentityHashMap<List<Attribute>, Map<String, List<Attribute>>> indexes =
       new IdentityHashMap<>(0);
 
   private Namespace(List<RangeEntry> entries, List<Attribute> columns) {
+    this(entries, columns, false);
+  }
+
+  private Namespace(List<RangeEntry> entries, List<Attribute> columns, boolean lastResort) {
+    this.lastResort = lastResort;
     this.entries = entries;
     this.columns = columns;
   }
@@ -38,6 +44,15 @@ public final class Namespace {
 
   public List<Attribute> columns() {
     return columns;
+  }
+
+  /// The same, but only for names that mean nothing else, not even in an outer query.
+  public Namespace asLastResort() {
+    return new Namespace(entries, columns, true);
+  }
+
+  public boolean isLastResort() {
+    return lastResort;
   }
 
   /// Both side by side.
