@@ -81,6 +81,11 @@ public final class DdlStatements {
       List<String> columns,
       List<SqlType> types,
       DdlContext context) {
+    if (statement.materializedView() && TemporaryReads.areIn(statement.querySql(), context)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "materialized views must not use temporary tables or views");
+    }
     return TableDefinition.create(statement, named(statement.columns(), columns), types, context);
   }
 
@@ -191,7 +196,24 @@ public final class DdlStatements {
       List<String> queryColumns,
       List<SqlType> types,
       DdlContext given) {
-    DdlContext context = given.forCreating(statement.name(), statement.temporary());
+    if (statement.temporary() || !TemporaryReads.areIn(statement.querySql(), given)) {
+      return defineView(
+          statement,
+          queryColumns,
+          types,
+          given.forCreating(statement.name(), statement.temporary()));
+    }
+    return defineView(statement, queryColumns, types, given.forTemporary())
+        .with(
+            new SchemaChange.Notice(
+                "00000", "view \"" + last(statement.name()) + "\" will be a temporary view"));
+  }
+
+  private static SchemaChange defineView(
+      Statement.CreateView statement,
+      List<String> queryColumns,
+      List<SqlType> types,
+      DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(statement.name());
     String name = last(statement.name());
     List<String> names = named(statement.columns(), queryColumns);
