@@ -62,6 +62,21 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
     }
   }
 
+  /// 42704 if the name has a schema, and only other schemas have such a collation.
+  public void requireInItsSchema(Collation written) {
+    String schema = written.qualifier();
+    if (!schema.isEmpty()
+        && !CatalogNames.meansTemporary(schema)
+        && BuiltInCollations.find(written.name()) == null
+        && !BuiltInCollations.isByCodePoints(written.name())
+        && !Each.any(namesakes(written.name()), it -> it.schema().name().equals(schema))) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          "collation \"%s.%s\" for encoding \"UTF8\" does not exist"
+              .formatted(schema, written.name()));
+    }
+  }
+
   /// 42704 when there is none.
   public Collation resolve(String name) {
     Collation found =

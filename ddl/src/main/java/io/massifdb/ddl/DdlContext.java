@@ -19,6 +19,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
@@ -348,6 +349,10 @@ public record DdlContext(
     Collation written = type.statedCollation();
     if (written != null && written.isByCodePoints()) {
       new CatalogCollations(catalog, databaseId).requireUsable(written.name(), rights());
+    }
+    for (SqlType part : type.user() instanceof RowType row ? row.types() : List.of(type)) {
+      Optional.ofNullable(part.statedCollation())
+          .ifPresent(new CatalogCollations(catalog, databaseId)::requireInItsSchema);
     }
     return CatalogTypes.resolve(type, order(), rights());
   }

@@ -48,7 +48,9 @@ public final class CollationDefinitions {
         namesake != null && elsewhere && namesake.defined().collation().equals(collation);
     if (!copy && (namesake != null || BuiltInCollations.find(name) != null)) {
       String text = "collation \"" + name + "\" already exists";
-      if (create.ifNotExists()) {
+      // To skip would leave the name with other rules, where PostgreSQL makes a second collation.
+      boolean clashes = namesake == null ? !collation.deterministic() : elsewhere;
+      if (create.ifNotExists() && !clashes) {
         return SchemaChange.nothing(
             context.catalog(), SqlState.DUPLICATE_OBJECT.code(), text + ", skipping");
       }
@@ -57,7 +59,10 @@ public final class CollationDefinitions {
       boolean takesOver =
           !collation.equals(BuiltInCollations.find(name))
               && !context.rights().owns(context.database().owner());
-      if (namesake != null || takesOver || BuiltInCollations.isByCodePoints(name)) {
+      if (namesake != null
+          || create.ifNotExists()
+          || takesOver
+          || BuiltInCollations.isByCodePoints(name)) {
         throw new SqlException(
             SqlState.DUPLICATE_OBJECT,
             text,

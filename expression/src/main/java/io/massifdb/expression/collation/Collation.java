@@ -3,6 +3,7 @@ package io.massifdb.expression.collation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.KeyOrder;
+import java.util.List;
 
 /// The rules by which strings are ordered.
 ///
@@ -11,11 +12,28 @@ import io.massifdb.expression.type.KeyOrder;
 /// @param deterministic only the same characters are equal
 /// @param version of the ICU whose sort keys indexes hold
 /// @param explicit said by COLLATE in the expression at hand, so that it overrides those of columns
+/// @param qualifier the schema that the text names, until the name is looked up; else empty
 public record Collation(
-    String name, String locale, boolean deterministic, String version, boolean explicit) {
+    String name,
+    String locale,
+    boolean deterministic,
+    String version,
+    boolean explicit,
+    String qualifier) {
+  public Collation(
+      String name, String locale, boolean deterministic, String version, boolean explicit) {
+    this(name, locale, deterministic, version, explicit, "");
+  }
+
   /// A name that the parser read.
   public static Collation named(String name) {
     return new Collation(name, "", true, "", false);
+  }
+
+  /// The same for a name that may have a schema.
+  public static Collation named(List<String> parts) {
+    return new Collation(
+        parts.getLast(), "", true, "", false, parts.size() > 1 ? parts.get(parts.size() - 2) : "");
   }
 
   /// 22023 when ICU has no collator for the locale.

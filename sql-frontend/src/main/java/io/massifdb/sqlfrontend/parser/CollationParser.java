@@ -33,7 +33,7 @@ final class CollationParser {
 
   /// The type with the collation whose name stands here, behind COLLATE.
   static SqlType collated(SqlType type, QueryParser in) throws ParseException {
-    return type.withCollation(Collation.named(in.collation(in.CollationName())));
+    return type.withCollation(Collation.named(in.CollationName().names));
   }
 
   Statement create() throws ParseException {

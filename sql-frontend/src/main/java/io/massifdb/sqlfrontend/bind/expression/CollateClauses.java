@@ -43,6 +43,13 @@ final class CollateClauses {
     scope.usesQualifier(clause.name(), clause.position());
     CatalogCollations known =
         new CatalogCollations(binding.context().catalog(), binding.context().databaseId());
+    // Texts that earlier releases stored may name the wrong schema.
+    if (scope.isNewText()
+        || (binding.resolutions().areKept()
+            && scope.access().owner() == null
+            && binding.context().author() != null)) {
+      known.requireInItsSchema(Collation.named(clause.name()));
+    }
     Collation collation =
         Errors.placed(clause.position(), () -> known.resolve(clause.collation()))
             .withExplicit(true);
