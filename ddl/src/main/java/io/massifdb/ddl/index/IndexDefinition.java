@@ -19,6 +19,7 @@ import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.Shards;
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -87,12 +88,23 @@ public final class IndexDefinition {
           named != null && element.expression().node() instanceof Expr.Collate it
               ? it.collation()
               : "";
+      String cast = statement.unique() ? castForClass(table, element, context) : null;
+      if (statement.unique() && cast == null && element.operatorClass() != null) {
+        change =
+            change.with(
+                new SchemaChange.Notice(
+                    "00000",
+                    "operator class \"" + element.operatorClass() + "\" has no effect",
+                    Ignored.OPERATOR_CLASS.reason()));
+      }
       ColumnDescriptor column;
       // The order of code points over a column with other rules needs keys of its own.
       if (named == null
+          || cast != null
           || (!collation.isEmpty() && column(table, named).type().collation() != null)) {
         ExpressionColumns.Added added =
-            ExpressionColumns.addForIndex(table, element.expression().sql(), context);
+            ExpressionColumns.addForIndex(
+                table, cast != null ? cast : element.expression().sql(), context);
         table = added.table();
         column = added.column();
         change = added.fill(change);
@@ -101,6 +113,9 @@ public final class IndexDefinition {
       }
       if (!IndexMethod.isInverted(statement.method())) {
         TableDefinition.requireKeyType(column);
+        if (exclusion != null) {
+          OrderedClasses.requireNoEffect(element, column.type(), false);
+        }
       }
       types.add(column.type());
       boolean ownCollation =
@@ -117,6 +132,7 @@ public final class IndexDefinition {
     }
     for (Statement.IndexElement element : statement.elements()) {
       Optional.ofNullable(element.operatorClass())
+          .filter(_ -> IndexMethod.isInverted(statement.method()))
           .ifPresent(it -> context.order().requireUsage(it.names, context.rights()));
     }
     IndexMethod method =
@@ -183,6 +199,21 @@ public final class IndexDefinition {
                 false,
                 List.of()));
     return change.then(created);
+  }
+
+  /** The key as its operator class compares it; null when that is the key itself. */
+  private static @Nullable String castForClass(
+      TableDescriptor table, IndexElement element, DdlContext context) {
+    if (element.operatorClass() == null) {
+      return null;
+    }
+    String key = element.expression().sql();
+    SqlIdentifier named = element.column();
+    SqlType own = named == null ? context.values().type(key, table) : column(table, named).type();
+    // A column is named only with no collation or one of code points.
+    boolean byCodePoints = named != null && element.expression().node() instanceof Expr.Collate;
+    String type = OrderedClasses.comparedAs(element, byCodePoints ? own.withCollation(null) : own);
+    return type == null ? null : "(" + key + ")::pg_catalog." + type;
   }
 
   /** What PostgreSQL calls the part of an expression in an index's name. */

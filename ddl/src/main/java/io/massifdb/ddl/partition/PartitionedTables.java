@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.OrderedClasses;
 import io.massifdb.ddl.table.ColumnTypes;
 import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.ddl.table.TableDefinition;
@@ -139,11 +140,6 @@ public final class PartitionedTables {
       if (element.descending() || element.nullsFirst()) {
         throw new SqlException(SqlState.SYNTAX_ERROR, "a partition key has no sort order");
       }
-      if (element.operatorClass() != null) {
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED,
-            "an operator class in a partition key is not supported");
-      }
       SqlIdentifier named = element.column();
       if (named == null) {
         ExpressionColumns.Added added =
@@ -154,6 +150,8 @@ public final class PartitionedTables {
         key.add(column(table, named, "named in partition key ").id());
       }
       requireUsable(table, table.column(key.getLast()), by.strategy());
+      boolean ordered = by.strategy() == Partitioning.Strategy.RANGE;
+      OrderedClasses.requireNoEffect(element, table.column(key.getLast()).type(), ordered);
     }
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(

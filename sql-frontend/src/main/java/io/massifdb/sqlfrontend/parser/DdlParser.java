@@ -116,7 +116,7 @@ final class DdlParser {
     in.expect(ON);
     SqlIdentifier table = Only.when(in.accept(ONLY), statements.name());
     String method = in.accept(USING) ? statements.word() : "btree";
-    List<IndexElement> elements = indexElements(IndexMethod.isInverted(method));
+    List<IndexElement> elements = indexElements(unique || IndexMethod.isInverted(method));
     List<SqlIdentifier> include = List.of();
     if (in.accept("include")) {
       include = statements.columnList();
@@ -149,18 +149,18 @@ final class DdlParser {
     return indexElements(false);
   }
 
-  private List<IndexElement> indexElements(boolean inverted) throws ParseException {
+  private List<IndexElement> indexElements(boolean heedsClass) throws ParseException {
     in.expect(LPAREN);
     List<IndexElement> elements = new ArrayList<>();
     do {
-      elements.add(indexElement(inverted));
+      elements.add(indexElement(heedsClass));
     } while (in.accept(COMMA));
     in.expect(RPAREN);
     return elements;
   }
 
-  /// @param inverted whether an operator class has an effect
-  IndexElement indexElement(boolean inverted) throws ParseException {
+  /// @param heedsClass whether an operator class may have an effect
+  IndexElement indexElement(boolean heedsClass) throws ParseException {
     SqlToken first = in.peek(1);
     Expr key = in.CollateExpression();
     Statement.Expression expression = statements.withText(first, key, "index expression");
@@ -173,7 +173,7 @@ final class DdlParser {
             ? new SqlIdentifier(parts.getFirst(), new SqlParserPos(1, position))
             : null;
     SqlIdentifier named = in.at(IDENT) && !in.word(1, "nulls") ? statements.name() : null;
-    if (named != null && !inverted) {
+    if (named != null && !heedsClass) {
       statements.ignored.add(Ignored.OPERATOR_CLASS.of("operator class", named.toString()));
     } else if (named != null && in.at(LPAREN)) {
       statements.ignored.storageParameters();
@@ -189,7 +189,7 @@ final class DdlParser {
         in.expect("last");
       }
     }
-    return new IndexElement(column, expression, inverted ? named : null, descending, nullsFirst);
+    return new IndexElement(column, expression, named, descending, nullsFirst);
   }
 
   /// WITH (name = value, ...): names in lower case, values as text.

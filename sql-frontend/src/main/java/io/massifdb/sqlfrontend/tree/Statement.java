@@ -300,7 +300,7 @@ public sealed interface Statement {
   /// IndexColumn}.
   ///
   /// @param column null for an expression
-  /// @param operatorClass null when none is named, or the index is an ordered one
+  /// @param operatorClass null when none is named
   record IndexElement(
       @Nullable SqlIdentifier column,
       Expression expression,
