@@ -1,5 +1,6 @@
 package io.massifdb.planner.algebra;
 
+import io.massifdb.sqlfrontend.algebra.SharedScan;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableFunctionScan;
@@ -50,6 +51,9 @@ public final class Volatility {
         && scan.getCall() instanceof RexCall call
         && !call.getOperator().isDeterministic()) {
       return true;
+    }
+    if (node instanceof SharedScan shared) {
+      return shared.query().isVolatileCall();
     }
     return node instanceof Once once
         ? isVolatile(once.rows())

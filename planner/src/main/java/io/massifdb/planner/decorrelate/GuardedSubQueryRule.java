@@ -139,7 +139,13 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     conjuncts.removeIf(it -> !Trees.hasSubQuery(it));
 
     Guard reached = new Guard(null, lowering.builder.makeLiteral(true));
-    conjuncts.replaceAll(it -> lowering.lower(it, others && isTestedLast(it) ? reached : null));
+    conjuncts.replaceAll(it -> {
+      boolean waits =
+          (others && isTestedLast(it) && !SubQueryEffects.precedesRows(it))
+              || SubQueryEffects.waitsForRow(
+                  it, node.getInput(), () -> Lowering.mayReadTwice(lowering.rows));
+      return lowering.lower(it, waits ? reached : null);
+    });
     conjuncts.replaceAll(
         it -> RexUtil.removeNullabilityCast(lowering.builder.getTypeFactory(), it));
     return Trees.typed(
@@ -294,6 +300,11 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
       if (guard == null) {
         if (!closed) {
           return perRow(query, query.rel, it -> it);
+        }
+        if (!isCondition
+            && !operands.isEmpty()
+            && SubQueryEffects.canWait(query, () -> mayReadTwice(rows))) {
+          return subQuery(query, new Guard(null, builder.makeLiteral(true)));
         }
         // A condition may become that of a join; results are computed from left to right.
         return isCondition || !operands.isEmpty()

@@ -6,13 +6,19 @@ import org.apache.calcite.rel.AbstractRelNode;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.RelWriter;
 
-/// Reads the rows of a CTE or view that the statement computes once for all its readers.
+/// Reads the rows of a CTE, view or function that the statement computes once for all its readers.
 public final class SharedScan extends AbstractRelNode {
   private final Query query;
 
   /// @param id unique within the statement
   /// @param rows reads no row of a query around it
-  public record Query(int id, String name, RelNode rows) {}
+  /// @param isVolatileCall whether it is a volatile function in FROM, which makes its reader
+  ///   volatile
+  public record Query(int id, String name, RelNode rows, boolean isVolatileCall) {
+    public Query(int id, String name, RelNode rows) {
+      this(id, name, rows, false);
+    }
+  }
 
   public SharedScan(Query query) {
     super(query.rows().getCluster(), query.rows().getCluster().traitSet());

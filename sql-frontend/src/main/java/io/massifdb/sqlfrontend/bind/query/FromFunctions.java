@@ -7,6 +7,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.SharedScan;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Heading;
@@ -17,6 +18,7 @@ import io.massifdb.sqlfrontend.bind.expression.RowValues;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
@@ -73,7 +75,7 @@ final class FromFunctions {
     if (item.ordinality()) {
       columns.add(scope.column("ordinality", binding.types().type(SqlType.INT8, false)));
     }
-    Rows rows = rows(calls, columns, item.ordinality());
+    Rows rows = keptForOuterRows(rows(calls, columns, item.ordinality()), name);
     List<Heading> headings =
         columns.stream()
             .map(it -> new Heading(it.name(), TypeFactory.sqlType(it.type()), null))
@@ -81,6 +83,21 @@ final class FromFunctions {
     RangeEntry entry = RangeEntry.of(name, item, headings, columns).renamed(alias);
     boolean scalar = columns.size() == 1 && calls.getFirst().value().type().row() == null;
     return Source.of(rows, scalar ? entry.asScalar() : entry, scope);
+  }
+
+  /// A sub-query runs for each outer row, but PostgreSQL calls a function in its FROM again only if
+  /// the arguments read that row.
+  private Rows keptForOuterRows(Rows rows, String name) {
+    for (Scope around = scope.parent(); around != null; around = around.parent()) {
+      if (!around.names().entries().isEmpty()) {
+        Contents contents = Contents.of(rows.node());
+        return contents.isVolatile() && contents.isClosed()
+            ? rows.over(
+                new SharedScan(new SharedScan.Query(binding.newId(), name, rows.node(), true)))
+            : rows;
+      }
+    }
+    return rows;
   }
 
   /// `json_to_record(j) AS t(a int)` is `json_populate_record(NULL::(a int), j)`.

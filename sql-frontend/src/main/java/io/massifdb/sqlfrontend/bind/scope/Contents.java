@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.scope;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.algebra.SharedScan;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,6 +66,7 @@ public final class Contents extends RexShuttle {
   private void visit(RelNode node) {
     Work.checkpoint();
     nodes++;
+    isVolatile |= node instanceof SharedScan shared && shared.query().isVolatileCall();
     var _ = node.accept(this);
     node.getInputs().forEach(this::visit);
     if (node instanceof TableScan scan && scan.getTable().unwrap(TransientTable.class) != null) {

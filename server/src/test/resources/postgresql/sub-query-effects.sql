@@ -1,0 +1,35 @@
+-- A sub-query that writes waits for a row
+CREATE TABLE t AS SELECT generate_series(1, 2) i;
+CREATE TABLE empty (i int);
+CREATE TABLE keyed (i int PRIMARY KEY);
+CREATE TABLE calls (tag int);
+CREATE FUNCTION w(tag int) RETURNS int LANGUAGE sql AS 'INSERT INTO calls VALUES (tag) RETURNING 1';
+CREATE FUNCTION ws(tag int) RETURNS SETOF int LANGUAGE sql AS 'INSERT INTO calls VALUES (tag) RETURNING 1';
+SELECT i FROM t WHERE i > 5 AND i = (SELECT w(1));
+SELECT i FROM t WHERE i > 5 AND i IN (SELECT w(2));
+SELECT i FROM t WHERE i > 0 AND i = (SELECT w(3));
+SELECT i FROM t WHERE i > 0 AND i IN (SELECT w(4));
+SELECT i FROM empty WHERE i < (SELECT w(5));
+SELECT i FROM empty WHERE i NOT IN (SELECT w(6));
+DELETE FROM t WHERE i > 5 AND i = (SELECT w(7));
+UPDATE t SET i = 0 WHERE i > 5 AND i IN (SELECT w(8));
+SELECT i FROM keyed WHERE i = (SELECT w(9));
+SELECT i FROM empty WHERE i = ANY (ARRAY(SELECT ws(10)));
+SELECT i FROM empty WHERE i = (SELECT n FROM w(11) n);
+SELECT i IN (SELECT w(12)) FROM empty;
+SELECT i FROM t WHERE i > 5 AND (SELECT w(13)) = 1;
+SELECT i FROM empty WHERE (SELECT w(14)) = 1;
+SELECT i IN (SELECT w(15)) FROM t ORDER BY i;
+SELECT string_agg(tag::text, ' ' ORDER BY tag) FROM calls;
+-- A function in FROM is called again only for other arguments
+TRUNCATE calls;
+CREATE SEQUENCE s;
+SELECT i, (SELECT n + 0 * i FROM nextval('s') n) FROM t ORDER BY i;
+SELECT i, (SELECT nextval('s') + 0 * i) FROM t ORDER BY i;
+SELECT i, (SELECT n FROM ws(i) n) FROM t ORDER BY i;
+SELECT i, x FROM t, LATERAL (SELECT n + i x FROM ws(3) n OFFSET 0) l ORDER BY i;
+UPDATE t SET i = (SELECT n + i FROM w(4) n);
+UPDATE empty SET i = (SELECT n + i FROM w(5) n);
+INSERT INTO keyed VALUES (1), (2) RETURNING (SELECT n + i FROM w(6) n);
+INSERT INTO keyed VALUES (1) ON CONFLICT (i) DO UPDATE SET i = (SELECT n + keyed.i + 5 FROM w(7) n);
+SELECT string_agg(tag::text, ' ' ORDER BY tag) FROM calls;
