@@ -6,7 +6,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,10 @@ public final class StatementTriggers implements AutoCloseable {
 
   /// The early ones among so many calls of the queue were made already.
   private long firedEarly;
+
+  /// By oid, whether an early trigger was deferred when its turn came. SET CONSTRAINTS in a trigger
+  /// must not make a call happen twice or never.
+  private final Map<Long, Boolean> passedOver = new HashMap<>();
 
   public StatementTriggers(TriggerSession session) {
     this.session = session;
@@ -72,25 +78,23 @@ public final class StatementTriggers implements AutoCloseable {
     }
   }
 
-  /// Transition tables and constraint triggers wait for the rows that the actions change.
   private static boolean isEarly(TriggerCall call) {
     Trigger trigger = call.trigger();
-    return call.oldRow() != null
-        && trigger.name().compareTo(FOREIGN_KEY_TRIGGERS) < 0
-        && trigger.constraint() == null
-        && trigger.oldTable().isEmpty()
-        && trigger.newTable().isEmpty();
+    return call.oldRow() != null && trigger.name().compareTo(FOREIGN_KEY_TRIGGERS) < 0;
   }
 
   /// Fires the row triggers whose names put them before the actions of foreign keys, so that they
   /// still see the referencing rows.
-  public void fireBeforeActions() {
+  public void fireBeforeActions(Predicate<Trigger> isDeferred) {
     try (CallQueue calls = early) {
       if (calls != null && queue != null) {
         early = null;
         firedEarly = queue.size();
         calls.forEach((call, _) -> {
-          var _ = session.call(call);
+          if (!passedOver.computeIfAbsent(
+              call.trigger().oid(), _ -> isDeferred.test(call.trigger()))) {
+            make(call);
+          }
         });
       }
     }
@@ -112,22 +116,27 @@ public final class StatementTriggers implements AutoCloseable {
     if (calls != null) {
       calls.forEach((call, number) -> {
         fireStatementTriggers(number);
-        if (number < firedEarly && isEarly(call)) {
+        if (number < firedEarly
+            && isEarly(call)
+            && !passedOver.getOrDefault(call.trigger().oid(), false)) {
           return;
         }
         if (isDeferred.test(call.trigger())) {
           deferred.add(call, calls.context());
         } else {
-          TriggerSite site = call.site();
-          TableEvent event = event(site.table().tableId(), site.event());
-          var _ =
-              session.call(
-                  new TriggerCall(
-                      site, call.oldRow(), call.newRow(), event.tables(site.trigger())));
+          make(call);
         }
       });
     }
     fireStatementTriggers(Long.MAX_VALUE);
+  }
+
+  private void make(TriggerCall call) {
+    TriggerSite site = call.site();
+    TableEvent event = event(site.table().tableId(), site.event());
+    var _ =
+        session.call(
+            new TriggerCall(site, call.oldRow(), call.newRow(), event.tables(site.trigger())));
   }
 
   private void fireStatementTriggers(long rowCalls) {

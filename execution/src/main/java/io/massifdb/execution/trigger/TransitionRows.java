@@ -26,7 +26,7 @@ final class TransitionRows implements AutoCloseable {
     }
   }
 
-  /// Once all are added.
+  /// Those added so far.
   RowSpool all() {
     if (recent.size() > 0) {
       spool.append(recent.take());

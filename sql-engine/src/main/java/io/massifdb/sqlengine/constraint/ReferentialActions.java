@@ -85,7 +85,8 @@ public final class ReferentialActions {
       while (!queue.isEmpty()) {
         try (ReferenceEvents next = queue.removeFirst()) {
           if (next.has(KeyEvents.Kind.DELETED) || next.has(KeyEvents.Kind.UPDATED)) {
-            triggers.fireBeforeActions();
+            triggers.fireBeforeActions(
+                it -> transaction.deferredReferences().isDeferred(it.oid(), it.timing()));
           }
           next.groups().forEach(keys -> act(keys, next));
         }
