@@ -27,9 +27,11 @@ import io.massifdb.ddl.table.ColumnTypes;
 import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.ddl.table.Truncation;
+import io.massifdb.ddl.type.CompositeCascades;
 import io.massifdb.ddl.type.TypeDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -187,7 +189,12 @@ public final class DdlStatements {
   }
 
   public static SchemaChange owned(Statement.Owned statement, DdlContext context) {
-    return Owners.owned(statement, context);
+    SchemaChange change = Owners.owned(statement, context);
+    List<RoleDescriptor> roles =
+        Each.map(statement.roles(), it -> context.role(context.roleName(it)));
+    CompositeCascades.requireHarmless(
+        change.catalog(), it -> Each.any(roles, it.owner()::is), context);
+    return change;
   }
 
   /** CREATE VIEW, once the query's columns are known. */

@@ -15,6 +15,7 @@ import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.role.Roles;
 import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.ddl.type.CollationDefinitions;
+import io.massifdb.ddl.type.CompositeCascades;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -48,6 +49,9 @@ public final class Drops {
         // It went with an earlier name, which is right only if it could be dropped by itself.
         var _ = drop(statement, name, leaving, context);
       }
+    }
+    if (statement.cascade()) {
+      CompositeCascades.requireHarmless(change.catalog(), _ -> false, context);
     }
     return statement.cascade() ? Cascades.told(change, leaving, context) : change;
   }

@@ -14,7 +14,7 @@ import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.role.Owners;
-import io.massifdb.ddl.type.TypeDrops;
+import io.massifdb.ddl.type.CompositeCascades;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.extension.Extension;
@@ -214,7 +214,7 @@ public final class Extensions {
     for (String name : drop.names()) {
       change = change.then(drop(name, drop, context.with(change.catalog())));
     }
-    TypeDrops.requireNoLostFields(change.catalog(), Set.of(), context);
+    CompositeCascades.requireHarmless(change.catalog(), _ -> false, context);
     return drop.cascade() ? Cascades.told(change, Set.of(), context) : change;
   }
 

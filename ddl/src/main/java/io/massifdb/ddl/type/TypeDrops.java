@@ -40,7 +40,7 @@ public final class TypeDrops {
             .flatMap(name -> context.findType(name).stream())
             .map(TypeDescriptor::id)
             .collect(toSet());
-    requireNoLostFields(change.catalog(), asked, context);
+    CompositeCascades.requireHarmless(change.catalog(), it -> asked.contains(it.id()), context);
     return drop.cascade() ? Cascades.told(change, asked, context) : change;
   }
 
@@ -62,35 +62,6 @@ public final class TypeDrops {
       ids.add(place, type.map(TypeDescriptor::id).orElse(0L));
     }
     return ordered;
-  }
-
-  /**
-   * CASCADE drops a composite type as a whole where PostgreSQL drops one field. That must not cost
-   * a table the values of the other fields.
-   *
-   * @param asked the types that the statement names
-   * @param context before the change
-   */
-  public static void requireNoLostFields(
-      CatalogSnapshot after, Set<Long> asked, DdlContext context) {
-    for (TypeDescriptor type : context.catalog().types(context.databaseId())) {
-      if (!(type.type().user() instanceof RowType)
-          || asked.contains(type.id())
-          || after.relation(type.id()).isPresent()) {
-        continue;
-      }
-      for (TableDescriptor table : TypeUses.tables(type, context.catalog())) {
-        ColumnDescriptor column = visible(table, type.type());
-        if (column != null && after.table(table.id()).isPresent()) {
-          throw new SqlException(
-              SqlState.FEATURE_NOT_SUPPORTED,
-              "cannot drop a field of type %s because column %s of table %s uses the type"
-                  .formatted(type.name(), column.name(), table.name()),
-              null,
-              "Drop the column or change its type first.");
-        }
-      }
-    }
   }
 
   private static SchemaChange drop(TypeChange.Drop drop, SqlIdentifier name, DdlContext context) {
@@ -172,7 +143,7 @@ public final class TypeDrops {
     while (true) {
       CatalogSnapshot catalog = change.catalog();
       TableDescriptor table = catalog.table(tableId).orElse(null);
-      ColumnDescriptor column = table == null ? null : visible(table, type);
+      ColumnDescriptor column = table == null ? null : firstToDrop(table, type);
       if (table == null || column == null) {
         return change;
       }
@@ -187,8 +158,21 @@ public final class TypeDrops {
     }
   }
 
+  /** A column of another table's rows loses only a field, when that table loses its column. */
+  private static @org.jspecify.annotations.Nullable ColumnDescriptor firstToDrop(
+      TableDescriptor table, SqlType type) {
+    return table.visibleColumns().stream()
+        .filter(it -> TypeUses.uses(it.type(), type))
+        .filter(it ->
+            !(it.type().user() instanceof RowType row
+                && row.isOfTable()
+                && row.oid() != type.catalogOid()))
+        .findFirst()
+        .orElse(null);
+  }
+
   /** A dropped column stays in the descriptor, of its type, as long as others may write it. */
-  private static @org.jspecify.annotations.Nullable ColumnDescriptor visible(
+  static @org.jspecify.annotations.Nullable ColumnDescriptor visible(
       TableDescriptor table, SqlType type) {
     return table.visibleColumns().stream()
         .filter(column -> TypeUses.uses(column.type(), type))
