@@ -7,11 +7,11 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collect.Each;
-/// Whether the query of a new view reads a temporary relation, and so ends with the session.
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.List;
 
+/// Whether the query of a new view reads a temporary relation, and so ends with the session.
 final class TemporaryReads {
   private TemporaryReads() {}
 

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The operator classes of B-trees. None is stored, and keys compare as their type does. That is
 /// harmless for a search, but not where a class decides which rows a table or partition takes.
-
 public final class OrderedClasses {
   private OrderedClasses() {}
 

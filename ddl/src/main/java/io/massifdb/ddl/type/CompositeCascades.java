@@ -11,8 +11,6 @@ import io.massifdb.ddl.Dependents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-/// CASCADE drops a composite type as a whole where PostgreSQL drops one field. That must not cost a
-/// table the values of the other fields, nor a check, default, index, trigger or policy.
 import io.massifdb.expression.type.RowType;
 import io.massifdb.sqlfrontend.dependency.Dependent;
 import java.util.ArrayDeque;
@@ -22,6 +20,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
+/// CASCADE drops a composite type as a whole where PostgreSQL drops one field. That must not cost a
+/// table the values of the other fields, nor a check, default, index, trigger or policy.
 public final class CompositeCascades {
   private CompositeCascades() {}
 

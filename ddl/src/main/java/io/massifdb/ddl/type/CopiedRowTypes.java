@@ -7,18 +7,18 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-/// A domain or composite type holds a copy of a table's row type, which neither names its table nor
-/// follows it. This refuses the changes of a table after which a field of such a copy would mean
-/// another column, or round its values.
-///
-/// A copy is recognized by its fields. While another table has just those, it may be that table's,
-/// and the binder's check of each assignment is what remains.
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 
+/// A domain or composite type holds a copy of a table's row type, which neither names its table nor
+/// follows it. This refuses the changes of a table after which a field of such a copy would mean
+/// another column, or round its values.
+///
+/// A copy is recognized by its fields. While another table has just those, it may be that table's,
+/// and the binder's check of each assignment is what remains.
 final class CopiedRowTypes {
   private CopiedRowTypes() {}
 

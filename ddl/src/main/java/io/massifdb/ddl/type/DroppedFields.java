@@ -7,11 +7,11 @@ import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-/// Takes a dropped column of a table out of the stored values of its row type. They know their
-/// fields by place, so each column of that type is written anew in the same transaction.
 import java.util.ArrayList;
 import java.util.List;
 
+/// Takes a dropped column of a table out of the stored values of its row type. They know their
+/// fields by place, so each column of that type is written anew in the same transaction.
 public final class DroppedFields {
   private DroppedFields() {}
 

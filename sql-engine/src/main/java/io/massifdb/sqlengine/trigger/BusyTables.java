@@ -137,6 +137,7 @@ final class BusyTables {
     List<Long> before = Each.map(old.allIndexes(), IndexDescriptor::oid);
     List<Long> after = Each.map(changed.allIndexes(), IndexDescriptor::oid);
     return old.visibleColumns().equals(changed.visibleColumns())
+        && old.primary().id() == changed.primary().id()
         && before.containsAll(after)
         && Each.all(old.allIndexes(), it -> !it.constraint() || after.contains(it.oid()))
         && old.checks().equals(changed.checks())

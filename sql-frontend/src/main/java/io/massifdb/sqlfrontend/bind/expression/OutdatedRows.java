@@ -4,14 +4,14 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-/// Keeps the rows of a table out of a `record` that has the columns which the table once had.
-/// Domains, composite types and some columns hold such copies, and rows convert by place.
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 
+/// Keeps the rows of a table out of a `record` that has the columns which the table once had.
+/// Domains, composite types and some columns hold such copies, and rows convert by place.
 final class OutdatedRows {
   private OutdatedRows() {}
 
