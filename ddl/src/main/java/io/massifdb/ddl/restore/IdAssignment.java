@@ -16,8 +16,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -31,7 +31,7 @@ public final class IdAssignment {
   private final Selection selection;
   private final CatalogSnapshot source;
   private final CatalogSnapshot target;
-  private final SortedMap<Long, Long> existing = new TreeMap<>();
+  private final NavigableMap<Long, Long> existing = new TreeMap<>();
   private final SortedSet<Long> renumbered = new TreeSet<>();
 
   private IdAssignment(Selection selection, CatalogSnapshot target) {

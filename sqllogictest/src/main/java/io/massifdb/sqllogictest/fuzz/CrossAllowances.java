@@ -63,6 +63,13 @@ final class CrossAllowances {
         && !(actual instanceof Failure)) {
       return Optional.of("MassifDB only warns of a missing trigger");
     }
+    if (sql.contains(" DETACH PARTITION ")
+        && expected instanceof Failure first
+        && first.state().equals("42501")
+        && first.message().contains("SELECT fk.")
+        && !(actual instanceof Failure second && !concernsARow(second))) {
+      return Optional.of("PostgreSQL refuses DETACH without SELECT on a referring table");
+    }
     if (sql.matches("(CREATE|ALTER|DROP) .*")
         && expected instanceof Failure first
         && actual instanceof Failure second

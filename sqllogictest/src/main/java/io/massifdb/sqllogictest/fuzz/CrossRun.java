@@ -138,6 +138,9 @@ final class CrossRun {
     for (String sql : text.split(CrossDraft.NEXT, -1)) {
       boolean ends = sql.equals("COMMIT") || sql.equals("ROLLBACK");
       inTransaction = sql.startsWith("BEGIN") || (inTransaction && !ends);
+      if (diverged) {
+        return true;
+      }
       if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
         boolean succeeded = compare(failed && ends ? "ROLLBACK" : sql);
         changed |= succeeded && !sql.matches("SELECT .* FROM .*");
@@ -205,7 +208,7 @@ final class CrossRun {
       }
       count.accept("allowed: " + why.get());
       diverged |=
-          !inTransaction && sql.startsWith("INSERT") && !(second instanceof Outcome.Failure);
+          !inTransaction && !sql.contains(" TRIGGER ") && !(second instanceof Outcome.Failure);
     }
     return succeeded;
   }
