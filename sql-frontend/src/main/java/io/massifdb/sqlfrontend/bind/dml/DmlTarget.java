@@ -74,11 +74,15 @@ final class DmlTarget {
   private String schema;
   private AccessLog access;
 
+  /// Notes what the statement does with the relation that it names.
+  private final AccessLog namedAccess;
+
   /// @param verb as an error names it: `insert into`
   DmlTarget(SqlIdentifier name, @Nullable SqlIdentifier alias, String verb, Scope scope) {
     this.scope = scope;
     this.binding = scope.binding();
-    this.access = scope.access();
+    this.namedAccess = scope.access().apart();
+    this.access = namedAccess;
     RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
     this.named = changeable(found, name);
     this.namedSchema = found.schema();
@@ -105,7 +109,7 @@ final class DmlTarget {
               scope.binding().context().catalog());
       cascaded |= option == TableProperties.CheckOption.CASCADED;
       views.addFirst(view);
-      access = access.through(table);
+      access = access.through(table).below(namedAccess);
       found = RelationLookup.find(view.base().name(), 0, Scope.root(binding, access));
       if (!(found.relation() instanceof TableDescriptor below) || below.isMaterializedView()) {
         throw SimpleView.notUpdatable(table, verb);
@@ -113,7 +117,6 @@ final class DmlTarget {
       table = below;
       schema = found.schema();
     }
-    access = access.apart();
     this.policies = new WritePolicies(table, schema, access, scope);
   }
 
@@ -272,6 +275,7 @@ final class DmlTarget {
 
   /// A conflict tells whether a row has these keys, so naming the index takes SELECT on them.
   void noteKeysRead(IndexDescriptor index) {
+    namedAccess.noteRead();
     for (int id : index.columnIds()) {
       if (!table.column(id).hidden()) {
         access.reads(table, id);

@@ -5,6 +5,8 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.sqlfrontend.bind.Access;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,11 @@ public final class AccessLog {
   private final @Nullable Set<Access> log;
   private final @Nullable Owner owner;
   private boolean hasRead;
+
+  /// See [#below].
+  private @Nullable AccessLog above;
+
+  private final List<Runnable> onFirstRead = new ArrayList<>(0);
 
   AccessLog(@Nullable Set<Access> log, @Nullable Owner owner) {
     this.log = log;
@@ -31,6 +38,22 @@ public final class AccessLog {
   /// The same log, which knows by itself whether it [#hasRead].
   public AccessLog apart() {
     return new AccessLog(log, owner);
+  }
+
+  /// The same log for a relation that a statement changes through a view. As in PostgreSQL, what
+  /// the view's own condition reads of it counts only once the statement reads the view.
+  public AccessLog below(AccessLog ofView) {
+    AccessLog below = apart();
+    below.above = ofView;
+    return below;
+  }
+
+  /// The statement learns of the rows, even if it names no column.
+  public void noteRead() {
+    if (log != null && !hasRead) {
+      hasRead = true;
+      onFirstRead.forEach(Runnable::run);
+    }
   }
 
   /// Null for whoever runs the statement.
@@ -56,7 +79,11 @@ public final class AccessLog {
   }
 
   public void reads(Relation relation, int columnId) {
-    hasRead |= log != null;
+    if (above != null && !above.hasRead) {
+      above.onFirstRead.add(() -> reads(relation, columnId));
+      return;
+    }
+    noteRead();
     note(relation, "select", columnId);
   }
 
