@@ -171,3 +171,11 @@ RESET ROLE;
 TABLE dark;
 DROP OWNED BY crossed_blind;
 DROP ROLE crossed_blind;
+-- A barrier view hides its rows from a trigger below it.
+CREATE FUNCTION as_it_was() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RETURN OLD; END $$;
+CREATE VIEW all_dark AS TABLE dark;
+CREATE TRIGGER instead INSTEAD OF DELETE ON all_dark FOR EACH ROW EXECUTE FUNCTION as_it_was();
+CREATE VIEW bright WITH (security_barrier) AS SELECT * FROM all_dark WHERE n > 0;
+TABLE bright;
+-- differs: PostgreSQL 15 deletes and returns the hidden row
+DELETE FROM bright RETURNING id;

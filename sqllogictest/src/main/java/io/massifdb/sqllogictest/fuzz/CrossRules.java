@@ -3,6 +3,8 @@ package io.massifdb.sqllogictest.fuzz;
 import static io.massifdb.sqllogictest.fuzz.CrossDraft.NEXT;
 
 import io.massifdb.sqllogictest.fuzz.CrossDraft.Feature;
+import java.util.HashSet;
+import java.util.Set;
 
 /// Generates what stands between a statement and a table: triggers, policies, views and grants.
 final class CrossRules {
@@ -17,6 +19,9 @@ final class CrossRules {
   private final CrossDraft draft;
   private final Choices choices;
   private final CrossRoutines routines;
+
+  /// The views whose changes may end in an INSTEAD OF trigger.
+  private final Set<String> triggeredViews = new HashSet<>();
 
   CrossRules(CrossDraft draft, CrossRoutines routines) {
     this.draft = draft;
@@ -190,25 +195,36 @@ final class CrossRules {
         table.views.isEmpty() || choices.percent(60) ? table.name : choices.of(table.views);
     String name = draft.newName(table.name + "_v");
     table.views.add(name);
+    // PostgreSQL 15 ignores the condition of a barrier view when a trigger below it makes the
+    // change.
+    boolean overTrigger = triggeredViews.contains(source);
+    if (overTrigger) {
+      triggeredViews.add(name);
+    }
     return Tree.node(
         "",
         "CREATE VIEW " + name,
         draft.maybe(
             60,
             " WITH (",
-            choices.any(
-                "security_barrier", "security_invoker", "security_barrier, security_invoker"),
+            overTrigger
+                ? "security_invoker"
+                : choices.any(
+                    "security_barrier", "security_invoker", "security_barrier, security_invoker"),
             ")"),
         " AS SELECT * FROM " + source,
         draft.maybe(85, " WHERE " + condition()),
         draft.maybe(35, " WITH " + choices.any("LOCAL", "CASCADED") + " CHECK OPTION"),
         Tree.option(NEXT, "GRANT ALL ON " + name + " TO " + CrossTables.everybody()),
-        draft.uses(Feature.TRIGGERS, 20)
-            ? Tree.option(
-                NEXT,
-                "CREATE TRIGGER stand_in INSTEAD OF " + choices.any("UPDATE", "DELETE"),
-                " ON " + name + " FOR EACH ROW" + execute(logRow()))
-            : "");
+        draft.uses(Feature.TRIGGERS, 20) ? insteadOf(name) : "");
+  }
+
+  private Tree insteadOf(String view) {
+    triggeredViews.add(view);
+    return Tree.option(
+        NEXT,
+        "CREATE TRIGGER stand_in INSTEAD OF " + choices.any("UPDATE", "DELETE"),
+        " ON " + view + " FOR EACH ROW" + execute(logRow()));
   }
 
   String grant(CrossTable table) {
