@@ -49,3 +49,10 @@ ALTER TABLE history ADD several item[];
 -- differs: the column would go as a whole
 DROP TYPE tone CASCADE;
 SELECT several::text FROM history;
+CREATE TYPE shade AS ENUM ('a');
+CREATE TYPE shaded AS (a shade, b int);
+CREATE FUNCTION one_shaded() RETURNS shaded LANGUAGE plpgsql AS $$ DECLARE r shaded; BEGIN r.b = 1; RETURN r; END $$;
+CREATE MATERIALIZED VIEW kept_shades AS SELECT (one_shaded()).b;
+-- differs: the composite type would go as a whole
+DROP TYPE shade CASCADE;
+TABLE kept_shades;

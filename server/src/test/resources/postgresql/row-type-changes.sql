@@ -24,8 +24,18 @@ UPDATE parted SET old.height = 1.5;
 ALTER TABLE person DROP phone, ALTER height TYPE int;
 SELECT to_json(parted)::text FROM parted ORDER BY n;
 CREATE TABLE crowd (people person[]);
--- differs: rows within arrays are not rewritten
+CREATE TABLE viewed (p person);
+CREATE VIEW of_viewed AS SELECT (p).name FROM viewed;
 ALTER TABLE person DROP phone;
+ALTER TABLE person ADD weight numeric;
+-- differs: rows within arrays keep their former fields
+INSERT INTO crowd SELECT ARRAY[person] FROM person;
+-- differs: a column that a view reads keeps its former fields
+INSERT INTO viewed SELECT person FROM person;
+CREATE TABLE pair (a text, b text);
+CREATE TABLE pairs (i int, p pair DEFAULT ROW('a', 'b'));
+ALTER TABLE pair DROP b;
+INSERT INTO pairs VALUES (1) RETURNING (p).a;
 -- A type that holds a table's columns keeps them in place
 CREATE TABLE item (a int, x text, y text);
 CREATE DOMAIN an_item AS item;

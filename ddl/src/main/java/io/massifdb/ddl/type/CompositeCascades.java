@@ -89,7 +89,10 @@ public final class CompositeCascades {
             user.references(), it -> before.relation(it.objectId()).filter(asked).isPresent())) {
           continue;
         }
-        if (after.relation(user.owner().id()).isPresent()) {
+        if (after.relation(user.owner().id()).isPresent()
+            || (user.owner() instanceof TableDescriptor view
+                && view.isMaterializedView()
+                && !asked.test(view))) {
           throw refusal(
               type,
               Dependents.describe(new Dependent.OfDefinition(user)),

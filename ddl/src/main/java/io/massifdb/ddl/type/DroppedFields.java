@@ -3,21 +3,29 @@ package io.massifdb.ddl.type;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Takes a dropped column of a table out of the stored values of its row type. They know their
 /// fields by place, so each column of that type is written anew in the same transaction.
-public final class DroppedFields {
-  private DroppedFields() {}
-
-  /// The statements to run after the change, in which [TableRowTypes] makes the columns `record`.
-  public static List<String> conversions(CatalogSnapshot before, CatalogSnapshot after) {
+///
+/// @param conversions the statements to run after the change, in which [TableRowTypes] makes the
+///   columns `record`
+/// @param warnings one for each column that cannot be converted, and so keeps its fields
+public record DroppedFields(List<String> conversions, List<SchemaChange.Notice> warnings) {
+  /// @param context before the statement
+  public static DroppedFields of(Statement statement, CatalogSnapshot after, DdlContext context) {
+    CatalogSnapshot before = context.catalog();
     List<String> statements = new ArrayList<>();
+    List<SchemaChange.Notice> warnings = new ArrayList<>();
     for (TableDescriptor table : after.tablesChangedSince(before)) {
       TableDescriptor old = before.table(table.id()).orElse(table);
       if (!hasLostColumn(old, table)) {
@@ -26,14 +34,30 @@ public final class DroppedFields {
       for (TableDescriptor user : after.usersOfRowType(table.id())) {
         for (ColumnDescriptor column : user.visibleColumns()) {
           // A partition is converted with its parent.
-          if (!user.isPartition() && column.type().rowTypeTables().contains(table.id())) {
-            requireConvertible(user, column, old, table);
+          if (user.isPartition() || !column.type().rowTypeTables().contains(table.id())) {
+            continue;
+          }
+          boolean convertible =
+              column.type().catalogOid() == table.id()
+                  && mayRetype(user, column, context.with(after));
+          // A cascade drops the field's type too, so the column cannot keep the field.
+          if (hasRetypedColumn(old, table)
+              || !(convertible || statement instanceof Statement.Alter)) {
+            throw refusal(user, column, table);
+          }
+          if (convertible) {
             statements.add(conversion(user, column, old, table, after));
+          } else {
+            warnings.add(
+                new SchemaChange.Notice(
+                    "01000",
+                    "column \"%s.%s\" keeps the former fields of \"%s\", and is now of type record"
+                        .formatted(user.name(), column.name(), table.name())));
           }
         }
       }
     }
-    return statements;
+    return new DroppedFields(statements, warnings);
   }
 
   /// A column whose values are converted is replaced by another of its name.
@@ -53,18 +77,24 @@ public final class DroppedFields {
                 .isPresent());
   }
 
-  private static void requireConvertible(
-      TableDescriptor user, ColumnDescriptor column, TableDescriptor old, TableDescriptor table) {
-    if (hasRetypedColumn(old, table)
-        || user.isMaterializedView()
-        || column.type().catalogOid() != table.id()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "cannot alter table \"%s\" because column \"%s.%s\" uses its row type"
-              .formatted(table.name(), user.name(), column.name()),
-          null,
-          "Drop that column or change its type first.");
-    }
+  /// A default would go on listing the former fields.
+  private static boolean mayRetype(
+      TableDescriptor user, ColumnDescriptor column, DdlContext context) {
+    return !user.isMaterializedView()
+        && column.defaultSql() == null
+        && context.rights().ownsRelation(user)
+        && Dependents.ofColumn(user, column.id(), context.catalog()).isEmpty()
+        && Dependents.triggersOf(user, column.id()).isEmpty();
+  }
+
+  private static SqlException refusal(
+      TableDescriptor user, ColumnDescriptor column, TableDescriptor table) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "cannot alter table \"%s\" because column \"%s.%s\" uses its row type"
+            .formatted(table.name(), user.name(), column.name()),
+        null,
+        "Drop that column or change its type first.");
   }
 
   private static String conversion(

@@ -145,7 +145,10 @@ public final class DdlRunner {
       return;
     }
     change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
-    List<String> conversions = DroppedFields.conversions(before, change.catalog());
+    DroppedFields fields = DroppedFields.of(statement, change.catalog(), context);
+    for (SchemaChange.Notice warning : fields.warnings()) {
+      change = change.with(warning);
+    }
     change =
         TableRowTypes.settled(
             change, services.settings().isActive(FormatFeature.TABLE_ROW_TYPES), context);
@@ -179,7 +182,7 @@ public final class DdlRunner {
     Set<Long> knownEmpty = new TreeSet<>();
     boolean alone =
         onlyStatement
-            && conversions.isEmpty()
+            && fields.conversions().isEmpty()
             && !PartitionUpkeep.spansTree(before, change.catalog());
     // A job has no session in which to evaluate expressions.
     boolean inJob = alone && !indexesExpressions(change);
@@ -203,7 +206,7 @@ public final class DdlRunner {
     planGeneratedColumns(before, after);
     SchemaChange made = change;
     journal.adapting(made, before, () -> rows.adapt(statement, made, before, own, knownEmpty));
-    for (String conversion : conversions) {
+    for (String conversion : fields.conversions()) {
       changeCatalog(SqlParser.parseOne(conversion).statement(), false, sql, arguments);
     }
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
