@@ -27,7 +27,17 @@ final class CrossAllowances {
               "to rename a column or drop a part of a table while triggers are pending",
               "DO .* RENAME u .*|DROP FUNCTION .*",
               "55006",
-              "pending trigger events"));
+              "pending trigger events"),
+          new Limit(
+              "to attach or detach a partition while checks are pending",
+              "ALTER TABLE .* (ATTACH|DETACH) PARTITION .*",
+              "55006",
+              "pending trigger events"),
+          new Limit(
+              "a MERGE beside a pruned partition without a replica identity",
+              "MERGE .*",
+              "55000",
+              "does not have a replica identity"));
 
   private CrossAllowances() {}
 
@@ -69,6 +79,13 @@ final class CrossAllowances {
         && first.message().contains("SELECT fk.")
         && !(actual instanceof Failure second && !concernsARow(second))) {
       return Optional.of("PostgreSQL refuses DETACH without SELECT on a referring table");
+    }
+    if (sql.startsWith("REINDEX")
+        && expected instanceof Failure first
+        && first.state().equals("25001")
+        && !(actual instanceof Failure)) {
+      return Optional.of(
+          "PostgreSQL refuses to reindex a partitioned table in a transaction block");
     }
     if (sql.matches("(CREATE|ALTER|DROP) .*")
         && expected instanceof Failure first

@@ -23,6 +23,12 @@ final class CrossRules {
   /// The views whose changes may end in an INSTEAD OF trigger.
   private final Set<String> triggeredViews = new HashSet<>();
 
+  /// PostgreSQL 15 ignores `pg_write_all_data` for a role that holds some, but not all, of the
+  /// privileges to write that a statement needs. A case therefore has only one of the two.
+  private boolean grantsAllWrites;
+
+  private boolean splitsWrites;
+
   CrossRules(CrossDraft draft, CrossRoutines routines) {
     this.draft = draft;
     this.choices = draft.choices;
@@ -237,20 +243,33 @@ final class CrossRules {
             ? "INSERT"
             : choices.any("SELECT", "INSERT", "UPDATE", "DELETE", "ALL");
     String role = draft.role();
+    int kind = choices.below(8);
+    if (kind < 4 && !privilege.equals("SELECT") && !privilege.equals("ALL")) {
+      if (grantsAllWrites) {
+        return "GRANT ALL ON " + relation + " TO " + role;
+      }
+      splitsWrites = true;
+    }
     String revoke = "REVOKE " + privilege + " ON " + relation + " FROM " + role;
-    return switch (choices.below(8)) {
+    return switch (kind) {
       case 0, 1 -> revoke;
       case 2 ->
           revoke + NEXT + "GRANT SELECT (id, k, n), UPDATE (n) ON " + relation + " TO " + role;
       case 3 -> "GRANT " + privilege + " ON " + relation + " TO " + choices.any(role, "PUBLIC");
-      case 4 ->
-          "GRANT "
-              + choices.any("fuzz_ann", "pg_read_all_data", "pg_write_all_data")
-              + " TO "
-              + choices.any("fuzz_bob", "fuzz_eve");
+      case 4 -> "GRANT " + group() + " TO " + choices.any("fuzz_bob", "fuzz_eve");
       case 5 -> "ALTER ROLE " + role + choices.any(" BYPASSRLS", " NOINHERIT");
       case 6 -> "REASSIGN OWNED BY " + role + " TO " + draft.role();
       default -> "ALTER TABLE " + relation + " OWNER TO " + role;
     };
+  }
+
+  private String group() {
+    String group =
+        choices.any(
+            "fuzz_ann",
+            "pg_read_all_data",
+            splitsWrites ? "pg_read_all_data" : "pg_write_all_data");
+    grantsAllWrites |= group.equals("pg_write_all_data");
+    return group;
   }
 }
