@@ -179,3 +179,47 @@ CREATE VIEW bright WITH (security_barrier) AS SELECT * FROM all_dark WHERE n > 0
 TABLE bright;
 -- differs: PostgreSQL 15 deletes and returns the hidden row
 DELETE FROM bright RETURNING id;
+-- A column keeps its grants and its comment when its type changes.
+CREATE TABLE priced (id int PRIMARY KEY, n int, secret int);
+GRANT SELECT (id, n), UPDATE (n) ON priced TO PUBLIC;
+COMMENT ON COLUMN priced.n IS 'cents';
+ALTER TABLE priced ALTER n TYPE numeric;
+ALTER TABLE priced ALTER id TYPE text;
+SELECT attname, attacl::text, col_description(attrelid, attnum) FROM pg_attribute WHERE attrelid = 'priced'::regclass AND attnum > 0 ORDER BY attnum;
+-- A deferred trigger sees the names of the time when it fires.
+CREATE TABLE seen (what text);
+CREATE FUNCTION see() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN INSERT INTO seen VALUES (concat_ws(' ', TG_NAME, TG_TABLE_NAME, to_json(NEW))); RETURN NULL; END $$;
+CREATE CONSTRAINT TRIGGER see AFTER INSERT ON priced INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION see();
+INSERT INTO priced VALUES ('a', 1, 2);
+BEGIN;
+INSERT INTO priced VALUES ('b', 3, 4);
+ALTER TABLE priced RENAME n TO cents;
+ALTER TRIGGER see ON priced RENAME TO look;
+ALTER TABLE priced RENAME TO costed;
+COMMIT;
+SELECT * FROM seen ORDER BY 1;
+-- A reader of all data is warned, and not refused, when it grants.
+CREATE ROLE crossed_reader IN ROLE pg_read_all_data;
+SET ROLE crossed_reader;
+GRANT SELECT ON seen TO PUBLIC;
+RESET ROLE;
+SELECT relacl::text FROM pg_class WHERE relname = 'seen';
+-- ATTACH and DETACH check all rows.
+CREATE TABLE lists (k int PRIMARY KEY) PARTITION BY LIST (k);
+CREATE TABLE lists_rest PARTITION OF lists DEFAULT;
+CREATE TABLE lists_2 PARTITION OF lists FOR VALUES IN (2);
+CREATE TABLE lists_1 (LIKE lists);
+INSERT INTO lists VALUES (1), (2);
+-- differs: PostgreSQL 15 leaves the row in the default partition
+ALTER TABLE lists ATTACH PARTITION lists_1 FOR VALUES IN (0, 1, NULL);
+CREATE TABLE listed (k int REFERENCES lists);
+INSERT INTO listed VALUES (2);
+ALTER TABLE listed ENABLE ROW LEVEL SECURITY;
+ALTER TABLE lists OWNER TO crossed_reader;
+ALTER TABLE lists_2 OWNER TO crossed_reader;
+SET ROLE crossed_reader;
+-- differs: PostgreSQL 15 overlooks the hidden row, which becomes an orphan
+ALTER TABLE lists DETACH PARTITION lists_2;
+RESET ROLE;
+REASSIGN OWNED BY crossed_reader TO CURRENT_USER;
+DROP ROLE crossed_reader;

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.Dependents;
@@ -228,7 +229,10 @@ final class ColumnTypeChange {
             .with(new SchemaChange.NewDefault(table.id(), expression.name(), ""));
   }
 
-  /** A column with the next id takes name and place of the old one, in checks and indexes too. */
+  /**
+   * A column with the next id takes name and place of the old one, in grants, checks and indexes
+   * too.
+   */
   private static SchemaChange succeeded(
       TableDescriptor table, ColumnDescriptor old, SqlType type, DdlContext context) {
     int newId = table.nextColumnId();
@@ -238,6 +242,12 @@ final class ColumnTypeChange {
     columns.add(place, old.withId(newId).withType(type).withMissing(null));
     return reindexed(
         table
+            .withProperties(
+                table
+                    .properties()
+                    .withPrivileges(
+                        Each.map(
+                            table.properties().privileges(), it -> moved(it, old.id(), newId))))
             .withColumns(columns)
             .withPrimary(table.primary().withColumnReplaced(old.id(), newId))
             .withChecks(
@@ -322,6 +332,12 @@ final class ColumnTypeChange {
 
   private static IndexDescriptor moved(IndexDescriptor index, int newId, int from, int to) {
     return index.withId(newId).withColumnReplaced(from, to).withState(SchemaState.DELETE_ONLY);
+  }
+
+  private static Privilege moved(Privilege grant, int from, int to) {
+    return grant.columnId() == from
+        ? new Privilege(grant.roleId(), grant.name(), to, grant.grantable(), grant.grantorId())
+        : grant;
   }
 
   private static CheckConstraint moved(CheckConstraint check, int from, int to) {

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.trigger;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -132,15 +133,22 @@ final class BusyTables {
         && old.foreignKeys().equals(changed.foreignKeys());
   }
 
-  /** The rows are written already, so indexes may be rebuilt, and dropped unless they are keys. */
+  /**
+   * The rows are written already, so names may change, and indexes may be rebuilt or, unless they
+   * are keys, dropped.
+   */
   private static boolean fitsWaitingRows(TableDescriptor old, TableDescriptor changed) {
     List<Long> before = Each.map(old.allIndexes(), IndexDescriptor::oid);
     List<Long> after = Each.map(changed.allIndexes(), IndexDescriptor::oid);
-    return old.visibleColumns().equals(changed.visibleColumns())
+    return unnamedColumns(old).equals(unnamedColumns(changed))
         && old.primary().id() == changed.primary().id()
         && before.containsAll(after)
         && Each.all(old.allIndexes(), it -> !it.constraint() || after.contains(it.oid()))
         && old.checks().equals(changed.checks())
         && old.foreignKeys().equals(changed.foreignKeys());
+  }
+
+  private static List<ColumnDescriptor> unnamedColumns(TableDescriptor table) {
+    return Each.map(table.visibleColumns(), it -> it.withName(""));
   }
 }

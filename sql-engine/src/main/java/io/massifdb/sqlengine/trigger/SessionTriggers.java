@@ -8,6 +8,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.trigger.TriggerSite;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.authorization.RunAs;
@@ -124,13 +125,31 @@ public final class SessionTriggers implements TriggerSession {
 
   /** Makes a call that was put off, unless its trigger was dropped meanwhile. */
   public void callDeferred(TriggerCall call) {
-    if (transaction
-        .catalog()
-        .table(call.site().table().tableId())
-        .filter(it -> it.triggers().has(call.trigger().oid()))
-        .isPresent()) {
-      var _ = call(call);
+    TableDescriptor table = transaction.catalog().table(call.site().table().tableId()).orElse(null);
+    if (table != null && table.triggers().has(call.trigger().oid())) {
+      var _ =
+          call(
+              new TriggerCall(
+                  present(call.site(), table), call.oldRow(), call.newRow(), List.of()));
     }
+  }
+
+  /**
+   * The table, its schema, its columns or the trigger may have been renamed since the call was put
+   * off.
+   */
+  private TriggerSite present(TriggerSite site, TableDescriptor table) {
+    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
+    if (table.version() == site.table().version() && schema.equals(site.table().schemaName())) {
+      return site;
+    }
+    Trigger trigger =
+        Each.filter(table.triggers().list(), it -> it.oid() == site.trigger().oid()).getFirst();
+    return new TriggerSite(
+        trigger,
+        site.event(),
+        TableLayout.of(table, schema),
+        SqlType.row(CatalogTypes.rowType(table)));
   }
 
   public void fireForTruncate(List<TableDescriptor> tables, Trigger.Time time) {
