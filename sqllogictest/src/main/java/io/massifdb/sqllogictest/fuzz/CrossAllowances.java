@@ -24,8 +24,8 @@ final class CrossAllowances {
               "42501",
               "(USING expression)"),
           new Limit(
-              "to rename a column or drop a part of a table while triggers are pending",
-              "DO .* RENAME u .*|DROP FUNCTION .*",
+              "to drop a part of a table while triggers are pending",
+              "DROP FUNCTION .*",
               "55006",
               "pending trigger events"),
           new Limit(

@@ -168,7 +168,13 @@ final class CrossGenerator {
   }
 
   private void addAsMaintainer(CrossTable table, Tree step) {
-    if (choices.percent(50)) {
+    // PostgreSQL 15 checks the foreign keys of a DETACH under the caller's policies, and leaves
+    // orphans.
+    boolean mustSeeAll =
+        draft.has(Feature.POLICIES)
+            && draft.has(Feature.FOREIGN_KEYS)
+            && step.text().contains(" DETACH ");
+    if (choices.percent(50) || mustSeeAll) {
       draft.add(step);
     } else {
       draft.addAs(choices.percent(75) ? table.owner : draft.role(), step);

@@ -207,7 +207,10 @@ final class CrossTables {
     List<String> statements = new ArrayList<>();
     String create = "CREATE TABLE " + name + " PARTITION OF " + table.name + " " + bound;
     // PostgreSQL keeps outdated bounds for the partitions of a default partition.
-    switch (choices.between(bound.equals("DEFAULT") ? 1 : 0, 5)) {
+    int form = choices.between(bound.equals("DEFAULT") ? 1 : 0, 5);
+    // When it attaches a list with NULL, it overlooks the default partition's rows of that list.
+    boolean attachable = !bound.contains("NULL") || !table.hasDefaultPartition || table.lastId == 0;
+    switch (attachable ? form : 3) {
       case 0 -> {
         statements.add(create + " PARTITION BY RANGE (" + table.partitionKey.getFirst() + ")");
         statements.add("CREATE TABLE " + name + "_all PARTITION OF " + name + " DEFAULT");
