@@ -203,7 +203,7 @@ CREATE ROLE crossed_reader IN ROLE pg_read_all_data;
 SET ROLE crossed_reader;
 GRANT SELECT ON seen TO PUBLIC;
 RESET ROLE;
-SELECT relacl::text FROM pg_class WHERE relname = 'seen';
+SELECT has_table_privilege('public', 'seen', 'select');
 -- ATTACH and DETACH check all rows.
 CREATE TABLE lists (k int PRIMARY KEY) PARTITION BY LIST (k);
 CREATE TABLE lists_rest PARTITION OF lists DEFAULT;
@@ -223,3 +223,9 @@ ALTER TABLE lists DETACH PARTITION lists_2;
 RESET ROLE;
 REASSIGN OWNED BY crossed_reader TO CURRENT_USER;
 DROP ROLE crossed_reader;
+-- A change of type makes a partition's check as valid as its parent's.
+ALTER TABLE events ADD CONSTRAINT small CHECK (d < 10) NOT VALID;
+CREATE TABLE events_3 PARTITION OF events FOR VALUES IN (3);
+INSERT INTO events VALUES (3, 3, 3);
+ALTER TABLE events ALTER d TYPE bigint USING d * 10;
+SELECT conrelid::regclass::text, convalidated FROM pg_constraint WHERE conname = 'small' ORDER BY 1;

@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -82,6 +83,9 @@ public final class PartitionAlterations {
           passed instanceof AlterAction.DropConstraint drop
               ? ofPart(tree.get(i), table, drop, context.catalog())
               : passed;
+      if (own instanceof AlterAction.SetType set) {
+        below = withValidityOf(table, set.column(), below);
+      }
       if (own != null) {
         change = change.then(plain.alter(below, own, context.with(change.catalog())));
       }
@@ -107,6 +111,25 @@ public final class PartitionAlterations {
       case AlterAction.DropConstraint drop -> hasCheck(table, drop.constraint());
       default -> false;
     };
+  }
+
+  /// A change of type gives a partition the column's checks anew, so one that is NOT VALID in the
+  /// ancestor is no longer valid below.
+  private static TableDescriptor withValidityOf(
+      TableDescriptor ancestor, SqlIdentifier column, TableDescriptor below) {
+    int id = TableAlterations.column(ancestor, column).id();
+    List<String> notValid =
+        ancestor.checks().stream()
+            .filter(it -> !it.validated() && it.columnIds().contains(id))
+            .map(CheckConstraint::name)
+            .toList();
+    return below.withChecks(
+        Each.map(
+            below.checks(),
+            it ->
+                notValid.contains(it.name())
+                    ? new CheckConstraint(it.name(), it.expressionSql(), it.columnIds(), false)
+                    : it));
   }
 
   private static boolean hasCheck(TableDescriptor table, SqlIdentifier name) {

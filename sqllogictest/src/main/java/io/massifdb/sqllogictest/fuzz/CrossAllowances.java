@@ -24,13 +24,8 @@ final class CrossAllowances {
               "42501",
               "(USING expression)"),
           new Limit(
-              "to drop a part of a table while triggers are pending",
-              "DROP FUNCTION .*",
-              "55006",
-              "pending trigger events"),
-          new Limit(
-              "to attach or detach a partition while checks are pending",
-              "ALTER TABLE .* (ATTACH|DETACH) PARTITION .*",
+              "to change a table while its triggers or checks are pending",
+              "(ALTER TABLE|DROP FUNCTION) .*",
               "55006",
               "pending trigger events"),
           new Limit(

@@ -132,7 +132,7 @@ final class CrossRun {
 
   private boolean statements(String text) throws CrossDifference {
     hasSequences |= text.contains("CREATE SEQUENCE") || text.contains("AS IDENTITY");
-    boolean retypes = text.matches("(?s).* ALTER \\w+ TYPE .*");
+    boolean outdatesPlans = text.matches("(?s).*( ALTER \\w+ TYPE |ALTER ROLE |GRANT \\w+ TO ).*");
     boolean changed = false;
     boolean failed = false;
     for (String sql : text.split(CrossDraft.NEXT, -1)) {
@@ -144,8 +144,11 @@ final class CrossRun {
       if (!failed || !inTransaction || sql.startsWith("ROLLBACK TO")) {
         boolean succeeded = compare(failed && ends ? "ROLLBACK" : sql);
         changed |= succeeded && !sql.matches("SELECT .* FROM .*");
-        if (retypes && (succeeded || ends) && sql.matches("(ALTER|ROLLBACK|COMMIT).*")) {
-          // PostgreSQL's trigger functions fail on a plan for a column's former type.
+        if (outdatesPlans
+            && (succeeded || ends)
+            && sql.matches("(ALTER|GRANT|ROLLBACK|COMMIT).*")) {
+          // PostgreSQL's trigger functions fail on a plan for a column's former type, and its plans
+          // keep the policies that a role had.
           print("DISCARD PLANS");
           require(expected, "DISCARD PLANS");
         }
