@@ -229,3 +229,16 @@ CREATE TABLE events_3 PARTITION OF events FOR VALUES IN (3);
 INSERT INTO events VALUES (3, 3, 3);
 ALTER TABLE events ALTER d TYPE bigint USING d * 10;
 SELECT conrelid::regclass::text, convalidated FROM pg_constraint WHERE conname = 'small' ORDER BY 1;
+-- REINDEX checks deferrable keys too.
+CREATE TABLE slots (n int UNIQUE INITIALLY DEFERRED, r int4range, EXCLUDE USING gist (r WITH &&) INITIALLY DEFERRED);
+BEGIN;
+INSERT INTO slots (n) VALUES (1), (1);
+REINDEX TABLE slots;
+ROLLBACK;
+BEGIN;
+INSERT INTO slots (r) VALUES ('[1,3)'), ('[2,4)');
+REINDEX TABLE slots;
+ROLLBACK;
+INSERT INTO slots (n) VALUES (1), (NULL), (NULL);
+REINDEX TABLE slots;
+REINDEX TABLE CONCURRENTLY slots;

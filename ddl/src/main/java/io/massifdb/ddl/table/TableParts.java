@@ -14,7 +14,7 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/// What the DDL of partitions asks of that of tables.
+/// What the DDL of partitions and indexes asks of that of tables.
 public final class TableParts {
   private TableParts() {}
 
@@ -46,6 +46,12 @@ public final class TableParts {
     TableCopies copies = copies(table, context);
     // The names in a statement are equal only as texts.
     return copies.index(source, index).toString().equals(copies.index(table, other).toString());
+  }
+
+  /// The check of a table's rows against a deferrable key, whose index admits duplicates.
+  public static SchemaChange.NewCheck duplicates(
+      TableDescriptor table, IndexDescriptor key, CatalogSnapshot catalog) {
+    return ConstraintChanges.duplicates(table, key, catalog);
   }
 
   /// The check of a table's rows against a foreign key.
