@@ -242,3 +242,14 @@ ROLLBACK;
 INSERT INTO slots (n) VALUES (1), (NULL), (NULL);
 REINDEX TABLE slots;
 REINDEX TABLE CONCURRENTLY slots;
+-- An owner needs no SELECT to add a partition.
+CREATE ROLE crossed_owner;
+GRANT CREATE ON SCHEMA public TO crossed_owner;
+SET ROLE crossed_owner;
+CREATE TABLE unread (k int PRIMARY KEY) PARTITION BY LIST (k);
+REVOKE SELECT ON unread FROM crossed_owner;
+CREATE TABLE unread_1 PARTITION OF unread FOR VALUES IN (1);
+CREATE TABLE unread_2 (LIKE unread);
+RESET ROLE;
+DROP OWNED BY crossed_owner;
+DROP ROLE crossed_owner;

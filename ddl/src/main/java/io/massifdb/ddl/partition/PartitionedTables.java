@@ -78,7 +78,8 @@ public final class PartitionedTables {
             parent,
             0,
             Set.of(
-                Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES));
+                Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES),
+            /* ofParent= */ true);
     return new Statement.CreateTable(
         written.name(),
         written.ifNotExists(),

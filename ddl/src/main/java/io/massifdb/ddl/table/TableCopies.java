@@ -52,7 +52,9 @@ final class TableCopies {
     this.context = context;
     for (TableLike like : written.likes()) {
       TableDescriptor source = source(context.existing(like.source()), like);
-      context.requirePrivilege("select", source);
+      if (!like.ofParent()) {
+        context.requirePrivilege("select", source);
+      }
       copies.add(new Copy(source, like));
     }
   }

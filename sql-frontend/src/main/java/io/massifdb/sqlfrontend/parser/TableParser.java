@@ -95,7 +95,7 @@ final class TableParser {
         including.removeAll(named);
       }
     }
-    return new TableLike(source, position, Set.copyOf(including));
+    return new TableLike(source, position, Set.copyOf(including), /* ofParent= */ false);
   }
 
   private Set<TableLike.Including> included(SqlToken what) {

@@ -180,7 +180,8 @@ public sealed interface Statement {
   /// LIKE among the columns of CREATE TABLE.
   ///
   /// @param position how many of the statement's own columns stand before it
-  record TableLike(SqlIdentifier source, int position, Set<Including> including) {
+  /// @param ofParent whether it stands for PARTITION OF, which takes ownership instead of SELECT
+  record TableLike(SqlIdentifier source, int position, Set<Including> including, boolean ofParent) {
     /// What is taken besides names, types and NOT NULL.
     public enum Including {
       COMMENTS,
