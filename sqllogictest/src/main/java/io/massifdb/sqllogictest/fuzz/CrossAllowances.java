@@ -82,6 +82,13 @@ final class CrossAllowances {
       return Optional.of(
           "PostgreSQL refuses to reindex a partitioned table in a transaction block");
     }
+    if (sql.matches("(CALL|SELECT|EXECUTE) .*")
+        && expected instanceof Failure first
+        && first.message().matches("(?s).*_p\\w+\" because it does not have a replica identity.*")
+        && !(actual instanceof Failure second && !concernsARow(second))) {
+      return Optional.of(
+          "PostgreSQL prunes no partition without a replica identity by a parameter");
+    }
     if (sql.matches("(CREATE|ALTER|DROP) .*")
         && expected instanceof Failure first
         && actual instanceof Failure second
