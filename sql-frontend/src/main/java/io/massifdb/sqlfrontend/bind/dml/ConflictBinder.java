@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
@@ -48,6 +49,13 @@ final class ConflictBinder {
   private final IndexConstants constants = new IndexConstants();
 
   private record Candidate(IndexDescriptor index, Set<RexNode> keys, List<RexNode> conditions) {}
+
+  /// What a target may leave out of an index's keys.
+  private enum Omitted {
+    NOTHING,
+    COLLATION,
+    OPERATOR_CLASS
+  }
 
   ConflictBinder(Statement.OnConflict conflict, DmlTarget target, Scope scope) {
     this.conflict = conflict;
@@ -104,16 +112,20 @@ final class ConflictBinder {
   private @Nullable IndexDescriptor inferred() {
     Scope ofTable = TableExpressions.scope(table, existing.rows().columns(), scope);
     List<Candidate> candidates = new ArrayList<>();
+    List<Candidate> ofOtherClasses = new ArrayList<>();
     for (IndexDescriptor index : table.allIndexes()) {
       if (index.unique() || index.isDeferrableKey()) {
         String condition = index.predicateSql();
         List<RexNode> conditions =
             condition == null ? List.of() : conjuncts(TableExpressions.parse(condition), ofTable);
-        candidates.add(new Candidate(index, keys(index, ofTable, true), conditions));
+        candidates.add(new Candidate(index, keys(index, ofTable, Omitted.NOTHING), conditions));
         // A target that names no collation matches an index of any.
-        candidates.add(new Candidate(index, keys(index, ofTable, false), conditions));
+        candidates.add(new Candidate(index, keys(index, ofTable, Omitted.COLLATION), conditions));
+        ofOtherClasses.add(
+            new Candidate(index, keys(index, ofTable, Omitted.OPERATOR_CLASS), conditions));
       }
     }
+    candidates.addAll(ofOtherClasses);
     Scope own = scope.seeing(Namespace.of(existing.entry()));
     ExpressionBinder keys = new ExpressionBinder(own.in(Clause.INDEX));
     Set<RexNode> wanted = new HashSet<>();
@@ -162,14 +174,17 @@ final class ConflictBinder {
         });
   }
 
-  private Set<RexNode> keys(IndexDescriptor index, Scope ofTable, boolean withCollations) {
+  private Set<RexNode> keys(IndexDescriptor index, Scope ofTable, Omitted omitted) {
     Set<RexNode> keys = new HashSet<>();
     for (int id : index.columnIds()) {
       ColumnDescriptor column = table.column(id);
       int place = table.publicColumns().indexOf(column);
       if (column.hidden() && column.isGenerated()) {
         Expr expression = TableExpressions.parse(requireNonNull(column.defaultSql()));
-        if (!withCollations && expression instanceof Expr.Collate collated) {
+        if (omitted == Omitted.OPERATOR_CLASS) {
+          expression = withoutOperatorClass(expression, ofTable);
+        }
+        if (omitted != Omitted.NOTHING && expression instanceof Expr.Collate collated) {
           expression = collated.operand();
         }
         keys.add(canonical(new ExpressionBinder(ofTable.in(Clause.INDEX)).bind(expression).rex()));
@@ -180,6 +195,20 @@ final class ConflictBinder {
       }
     }
     return keys;
+  }
+
+  /// An index stores an operator class with another equality as a cast to the class's type.
+  private static Expr withoutOperatorClass(Expr key, Scope ofTable) {
+    if (!(key instanceof Expr.Cast cast) || cast.type().typmod() >= 0) {
+      return key;
+    }
+    TypeKind from =
+        new ExpressionBinder(ofTable.in(Clause.INDEX)).bind(cast.operand()).type().kind();
+    TypeKind to = cast.type().kind();
+    boolean isClass =
+        (from == TypeKind.CITEXT && to == TypeKind.TEXT)
+            || ((from == TypeKind.TEXT || from == TypeKind.VARCHAR) && to == TypeKind.CHAR);
+    return isClass ? cast.operand() : key;
   }
 
   private BoundStatement.ConflictUpdate update(List<Statement.Assignment> written) {
