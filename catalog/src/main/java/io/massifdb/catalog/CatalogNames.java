@@ -26,6 +26,15 @@ public final class CatalogNames {
     return schemaName.startsWith(TEMPORARY + "_");
   }
 
+  /// Whether the catalog has this relation in a temporary schema.
+  public static boolean isTemporary(long relationId, CatalogSnapshot catalog) {
+    return catalog
+        .relation(relationId)
+        .flatMap(it -> catalog.schema(it.schemaId()))
+        .filter(it -> isTemporary(it.name()))
+        .isPresent();
+  }
+
   /// Whether the schema holds the temporary tables of another session. A search path holds no
   /// temporary schema but its session's own.
   public static boolean isForeignTemporary(String schemaName, List<String> searchPath) {

@@ -1,7 +1,6 @@
 package io.massifdb.ddl;
 
 import io.massifdb.catalog.CatalogNames;
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Owner;
@@ -27,14 +26,7 @@ final class TemporaryReads {
         Definition.queryOf(Definitions.resolved(view, context)),
         node ->
             node instanceof FromItem.Table table
-                && isTemporary(StoredText.objectId(table.name().getLast()), context.catalog()));
-  }
-
-  private static boolean isTemporary(long id, CatalogSnapshot catalog) {
-    return catalog
-        .relation(id)
-        .flatMap(it -> catalog.schema(it.schemaId()))
-        .filter(it -> CatalogNames.isTemporary(it.name()))
-        .isPresent();
+                && CatalogNames.isTemporary(
+                    StoredText.objectId(table.name().getLast()), context.catalog()));
   }
 }

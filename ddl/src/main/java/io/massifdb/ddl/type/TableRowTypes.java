@@ -37,7 +37,7 @@ public final class TableRowTypes {
           .catalog()
           .table(table.id())
           .ifPresent(it -> CopiedRowTypes.requireStillRight(it, changed, change.catalog()));
-      Predicate<Long> unnamed = id -> !named || isTemporary(id, change.catalog());
+      Predicate<Long> unnamed = id -> !named || CatalogNames.isTemporary(id, change.catalog());
       if (table.rowTypeTables().stream().anyMatch(unnamed)) {
         table = table.withoutRowTypesOf(unnamed);
         result = result.then(SchemaChange.of(result.catalog().with(table)));
@@ -55,14 +55,6 @@ public final class TableRowTypes {
   }
 
   /** Such a table ends with its session, whatever depends on it. */
-  private static boolean isTemporary(long tableId, CatalogSnapshot catalog) {
-    return catalog
-        .table(tableId)
-        .flatMap(it -> catalog.schema(it.schemaId()))
-        .filter(it -> CatalogNames.isTemporary(it.name()))
-        .isPresent();
-  }
-
   private static SchemaChange followed(
       TableDescriptor before, TableDescriptor after, CatalogSnapshot catalog, DdlContext context) {
     List<ColumnDescriptor> old = before.visibleColumns();
