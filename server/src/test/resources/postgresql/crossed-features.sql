@@ -253,3 +253,13 @@ CREATE TABLE unread_2 (LIKE unread);
 RESET ROLE;
 DROP OWNED BY crossed_owner;
 DROP ROLE crossed_owner;
+-- An upsert passes a value from one row to another.
+CREATE TABLE passed (id int PRIMARY KEY, u int UNIQUE, e int, EXCLUDE (e WITH =));
+INSERT INTO passed VALUES (1, 1, 1);
+INSERT INTO passed VALUES (1, 2, 2), (2, 1, 1) ON CONFLICT (id) DO UPDATE SET u = excluded.u, e = excluded.e;
+INSERT INTO passed VALUES (3, 2, 3), (1, 4, 4) ON CONFLICT (id) DO UPDATE SET e = excluded.e;
+INSERT INTO passed VALUES (3, 3, 2), (1, 4, 4) ON CONFLICT (id) DO UPDATE SET u = excluded.u;
+SELECT * FROM passed ORDER BY id;
+-- differs: keys are checked for many rows at once, as in earlier releases
+INSERT INTO passed VALUES (3, 2, 2), (1, 4, 4) ON CONFLICT (id) DO UPDATE SET u = excluded.u, e = excluded.e;
+SELECT count(DISTINCT u) = count(*), count(DISTINCT e) = count(*) FROM passed;

@@ -3,6 +3,9 @@ package io.massifdb.sqllogictest.fuzz;
 import io.massifdb.sqllogictest.fuzz.Outcome.Failure;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The documented differences that a case may meet. The summary of a run counts each by its name.
 final class CrossAllowances {
@@ -34,6 +37,66 @@ final class CrossAllowances {
               "55000",
               "does not have a replica identity"));
 
+  /// What a statement leaves behind if MassifDB accepts it and PostgreSQL does not.
+  enum Effect {
+    NONE,
+    /// The case ends, unless it can roll the statement back.
+    CHANGE,
+    /// The case ends even within a transaction, so that CHECK TABLE sees the rows.
+    KEYS_TO_CHECK
+  }
+
+  /// Why MassifDB need not fail as PostgreSQL did.
+  record Allowance(String name, Effect effect) {}
+
+  /// A statement that matches `statement`, and whose state and message in PostgreSQL match `error`.
+  ///
+  /// @param instead the errors that MassifDB may meet by going on
+  private record Leniency(
+      String name, String statement, String error, Predicate<Failure> instead, Effect effect) {}
+
+  private static final List<Leniency> LENIENCIES =
+      List.of(
+          new Leniency(
+              "PostgreSQL refuses DDL while deferred checks are pending",
+              ".*",
+              ".*has pending trigger events.*",
+              failure -> !failure.state().matches("(XX|08|57).*"),
+              Effect.CHANGE),
+          new Leniency(
+              "PostgreSQL refuses DO NOTHING beside a deferrable key",
+              ".* ON CONFLICT DO NOTHING.*",
+              ".*does not support deferrable.*",
+              CrossAllowances::concernsARow,
+              Effect.CHANGE),
+          new Leniency(
+              "PostgreSQL refuses DETACH without SELECT on a referring table",
+              ".* DETACH PARTITION .*",
+              "42501 .*SELECT fk\\..*",
+              CrossAllowances::concernsARow,
+              Effect.CHANGE),
+          new Leniency(
+              "PostgreSQL refuses to reindex a partitioned table in a transaction block",
+              "REINDEX .*",
+              "25001 .*",
+              _ -> false,
+              Effect.CHANGE),
+          new Leniency(
+              "PostgreSQL prunes no partition without a replica identity by a parameter",
+              "(CALL|SELECT|EXECUTE) .*",
+              ".*_p\\w+\" because it does not have a replica identity.*",
+              CrossAllowances::concernsARow,
+              Effect.CHANGE),
+          new Leniency(
+              "PostgreSQL checks a key before a later row of the upsert frees it",
+              "INSERT .*\\), \\(.* DO UPDATE SET (u|s|flag) .*",
+              "(23505|23P01) .*",
+              _ -> false,
+              Effect.KEYS_TO_CHECK));
+
+  private static final Pattern TRIGGER_MODE =
+      Pattern.compile("ALTER TABLE (\\w+) (DISABLE|ENABLE ALWAYS) TRIGGER \\w+");
+
   private CrossAllowances() {}
 
   /// Names the documented limit for which MassifDB refused the statement.
@@ -48,66 +111,48 @@ final class CrossAllowances {
         .findFirst();
   }
 
-  /// Names the reason why MassifDB need not fail as PostgreSQL did.
-  static Optional<String> otherError(String sql, Outcome expected, Outcome actual) {
-    // This happens only in a transaction block, which the case then rolls back in both servers.
-    if (expected instanceof Failure pending
-        && pending.message().contains("has pending trigger events")
-        && !(actual instanceof Failure other && other.state().matches("(XX|08|57).*"))) {
-      return Optional.of("PostgreSQL refuses DDL while deferred checks are pending");
+  /// Finds the reason why MassifDB need not fail as PostgreSQL did.
+  static Optional<Allowance> otherError(String sql, Outcome expected, Outcome actual, Server massif)
+      throws CrossDifference {
+    if (!(expected instanceof Failure first)) {
+      return Optional.empty();
     }
-    if (sql.contains(" ON CONFLICT DO NOTHING")
-        && expected instanceof Failure first
-        && first.message().contains("does not support deferrable")
-        && !(actual instanceof Failure second && !concernsARow(second))) {
-      return Optional.of("PostgreSQL refuses DO NOTHING beside a deferrable key");
+    for (Leniency leniency : LENIENCIES) {
+      if (sql.matches("(?s)" + leniency.statement())
+          && (first.state() + " " + first.message()).matches("(?s)" + leniency.error())
+          && (!(actual instanceof Failure second) || leniency.instead().test(second))) {
+        return Optional.of(
+            new Allowance(
+                leniency.name(), actual instanceof Failure ? Effect.NONE : leniency.effect()));
+      }
     }
-    if (sql.matches("ALTER TABLE \\w+ (DISABLE|ENABLE ALWAYS) TRIGGER \\w+")
-        && expected instanceof Failure first
-        && first.state().equals("42704")
-        && !(actual instanceof Failure)) {
-      return Optional.of("MassifDB only warns of a missing trigger");
+    if (actual instanceof Failure second) {
+      return bothRefuse(sql, first, second).map(name -> new Allowance(name, Effect.NONE));
     }
-    if (sql.contains(" DETACH PARTITION ")
-        && expected instanceof Failure first
-        && first.state().equals("42501")
-        && first.message().contains("SELECT fk.")
-        && !(actual instanceof Failure second && !concernsARow(second))) {
-      return Optional.of("PostgreSQL refuses DETACH without SELECT on a referring table");
+    Matcher mode = TRIGGER_MODE.matcher(sql);
+    return mode.matches() && first.state().equals("42704") && hasNoTriggers(mode.group(1), massif)
+        ? Optional.of(new Allowance("MassifDB only warns of a missing trigger", Effect.NONE))
+        : Optional.empty();
+  }
+
+  private static boolean hasNoTriggers(String table, Server massif) throws CrossDifference {
+    return CrossDifference.require(
+            massif, "SELECT tgname FROM pg_trigger WHERE tgrelid = '" + table + "'::regclass")
+        .isEmpty();
+  }
+
+  /// A statement that breaks several rules may report any of them.
+  private static Optional<String> bothRefuse(String sql, Failure first, Failure second) {
+    String states = first.state() + " and " + second.state();
+    if (sql.matches("(CREATE|ALTER|DROP) .*") && isInvalidDdl(first) && isInvalidDdl(second)) {
+      return Optional.of("both refuse DDL, with " + states);
     }
-    if (sql.startsWith("REINDEX")
-        && expected instanceof Failure first
-        && first.state().equals("25001")
-        && !(actual instanceof Failure)) {
-      return Optional.of(
-          "PostgreSQL refuses to reindex a partitioned table in a transaction block");
-    }
-    if (sql.matches("(CALL|SELECT|EXECUTE) .*")
-        && expected instanceof Failure first
-        && first.message().matches("(?s).*_p\\w+\" because it does not have a replica identity.*")
-        && !(actual instanceof Failure second && !concernsARow(second))) {
-      return Optional.of(
-          "PostgreSQL prunes no partition without a replica identity by a parameter");
-    }
-    if (sql.matches("(CREATE|ALTER|DROP) .*")
-        && expected instanceof Failure first
-        && actual instanceof Failure second
-        && isInvalidDdl(first)
-        && isInvalidDdl(second)) {
-      return Optional.of("both refuse DDL, with " + first.state() + " and " + second.state());
-    }
-    if (expected instanceof Failure first
-        && first.state().equals("42501")
-        && actual instanceof Failure second
+    if (first.state().equals("42501")
         && second.message().contains("does not have a replica identity")) {
       return Optional.of("both refuse a write that lacks a privilege and a replica identity");
     }
-    // A statement that breaks several rules may report any of them.
-    return expected instanceof Failure first
-            && actual instanceof Failure second
-            && concernsARow(first)
-            && concernsARow(second)
-        ? Optional.of("both refuse a row, with " + first.state() + " and " + second.state())
+    return concernsARow(first) && concernsARow(second)
+        ? Optional.of("both refuse a row, with " + states)
         : Optional.empty();
   }
 

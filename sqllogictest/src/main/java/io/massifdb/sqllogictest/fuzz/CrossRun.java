@@ -60,8 +60,9 @@ final class CrossRun {
           effective.removeLast();
         }
         if (diverged) {
-          assume(SUPERUSER);
+          require(actual, SUPERUSER);
           CrossContents.check(actual, CrossContents.tables(actual), "CHECK TABLE");
+          requireOfBoth("ROLLBACK; " + SUPERUSER);
           return Optional.empty();
         }
       }
@@ -79,7 +80,7 @@ final class CrossRun {
     }
   }
 
-  /// Whether MassifDB has committed an allowed statement that PostgreSQL refused. The case then
+  /// Whether MassifDB has accepted an allowed statement that PostgreSQL refused. The case then
   /// ended with CHECK TABLE.
   boolean hasDiverged() {
     return diverged;
@@ -193,7 +194,8 @@ final class CrossRun {
     if (Comparison.compare(
             withoutModifiers(first), withoutModifiers(second), sql.startsWith("INSERT"), EXACT)
         instanceof Verdict.Different(String kind)) {
-      Optional<String> why = CrossAllowances.otherError(sql, first, second);
+      Optional<CrossAllowances.Allowance> why =
+          CrossAllowances.otherError(sql, first, second, actual);
       if (kind.equals("rows")
           && first instanceof Outcome.Rows one
           && second instanceof Outcome.Rows other) {
@@ -209,9 +211,13 @@ final class CrossRun {
             CrossDifference.verb(sql) + ": " + kind,
             sql + "\nPostgreSQL: " + first.text() + "\nMassifDB:   " + second.text());
       }
-      count.accept("allowed: " + why.get());
+      count.accept("allowed: " + why.get().name());
       diverged |=
-          !inTransaction && !sql.contains(" TRIGGER ") && !(second instanceof Outcome.Failure);
+          switch (why.get().effect()) {
+            case NONE -> false;
+            case CHANGE -> !inTransaction;
+            case KEYS_TO_CHECK -> true;
+          };
     }
     return succeeded;
   }
