@@ -110,7 +110,7 @@ public record DdlContext(
 
   /** What the user may do. */
   public Rights rights() {
-    return Rights.of(catalog, user, trusted);
+    return Rights.of(catalog, user, trusted).in(databaseId);
   }
 
   public DatabaseDescriptor database() {

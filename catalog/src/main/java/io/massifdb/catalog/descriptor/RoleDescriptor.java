@@ -44,7 +44,7 @@ public record RoleDescriptor(
   /// The id of the superuser that a cluster starts with, as in PostgreSQL.
   public static final long BOOTSTRAP_ID = 10;
 
-  private static final long DATABASE_OWNER_ID = 6171;
+  public static final long DATABASE_OWNER_ID = 6171;
 
   public RoleDescriptor {
     requireNonNull(name);

@@ -1,7 +1,6 @@
 package io.massifdb.catalog.privilege;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
@@ -104,6 +103,6 @@ public record PastRead(Rights reader, Source source) {
   }
 
   private Rights readerThen() {
-    return Rights.of(source.then(), Owner.ofRole(reader.id()).name(source.then()), false);
+    return reader.under(source.then());
   }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.catalog.privilege;
 
+import static io.massifdb.catalog.descriptor.RoleDescriptor.DATABASE_OWNER_ID;
+
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -28,9 +30,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A role has the privileges of the roles that it is a member of, and of those that they are
 /// members of, as far as each on the way inherits; and those of everybody. An owner may do
-/// everything with what he owns. Immutable.
+/// everything with what he owns. Within a database, its owner is a member of `pg_database_owner`.
+/// Immutable.
 public final class Rights {
+  private static final long NO_DATABASE = -1;
+
   private final CatalogSnapshot catalog;
+  private final long databaseId;
   private final String user;
   private final @Nullable RoleDescriptor role;
   private final boolean unrestricted;
@@ -39,6 +45,7 @@ public final class Rights {
 
   private Rights(
       CatalogSnapshot catalog,
+      long databaseId,
       String user,
       @Nullable RoleDescriptor role,
       boolean unrestricted,
@@ -46,6 +53,7 @@ public final class Rights {
       @Nullable PastRead past) {
     this.past = past;
     this.catalog = catalog;
+    this.databaseId = databaseId;
     this.user = user;
     this.role = role;
     this.unrestricted = unrestricted;
@@ -57,17 +65,48 @@ public final class Rights {
   public static Rights of(CatalogSnapshot catalog, String user, boolean trusted) {
     RoleDescriptor role = catalog.role(user).orElse(null);
     boolean unrestricted = role == null ? trusted : role.superuser();
+    return new Rights(
+        catalog, NO_DATABASE, user, role, unrestricted, inheritedBy(role, catalog), null);
+  }
+
+  private static Set<Long> inheritedBy(@Nullable RoleDescriptor role, CatalogSnapshot catalog) {
     Set<Long> roles = new LinkedHashSet<>();
     roles.add(Privilege.PUBLIC);
     if (role != null) {
       roles.addAll(reached(catalog, role, true));
     }
-    return new Rights(catalog, user, role, unrestricted, roles, null);
+    return roles;
+  }
+
+  /// These rights within a database, which decides who is a member of `pg_database_owner`.
+  public Rights in(long database) {
+    if (database == databaseId) {
+      return this;
+    }
+    Set<Long> roles = inheritedBy(role, catalog);
+    if (ownerOf(database).filter(it -> it.inherit() && roles.contains(it.id())).isPresent()) {
+      roles.add(DATABASE_OWNER_ID);
+    } else if (databaseId != NO_DATABASE) {
+      // After SET ROLE pg_database_owner a session must not count as the owner of other databases.
+      roles.remove(DATABASE_OWNER_ID);
+    }
+    return new Rights(catalog, database, user, role, unrestricted, roles, past);
+  }
+
+  private Optional<RoleDescriptor> ownerOf(long database) {
+    return unrestricted
+        ? Optional.empty()
+        : catalog.database(database).flatMap(it -> it.owner().role(catalog));
   }
 
   /// These rights for a transaction that sees the descriptors of the past; null for the present.
   public Rights reading(@Nullable PastRead read) {
-    return new Rights(catalog, user, role, unrestricted, inherited, read);
+    return new Rights(catalog, databaseId, user, role, unrestricted, inherited, read);
+  }
+
+  /// The rights that this role had under an earlier catalog.
+  Rights under(CatalogSnapshot then) {
+    return of(then, Owner.ofRole(id()).name(then), false).in(databaseId);
   }
 
   /// The role that chose to read the past, even within a SECURITY DEFINER routine.
@@ -77,13 +116,13 @@ public final class Rights {
 
   /// The rights of another role in the same transaction.
   public Rights ofRole(String name) {
-    return of(catalog, name, false).reading(past);
+    return of(catalog, name, false).in(databaseId).reading(past);
   }
 
   /// The rights with which a view of this owner reads for this user. An owner without a role lends
   /// no rights beyond its own objects, but does not restrict a superuser either.
   public Rights ofViewOwner(Owner owner) {
-    return of(catalog, owner.name(catalog), unrestricted).reading(past);
+    return of(catalog, owner.name(catalog), unrestricted).in(databaseId).reading(past);
   }
 
   /// The version of the relation whose owner, privileges and policies apply.
@@ -102,7 +141,7 @@ public final class Rights {
   }
 
   public boolean ownsRelation(Relation relation) {
-    return unrestricted || owns(governing(relation).owner());
+    return unrestricted || in(relation.databaseId()).owns(governing(relation).owner());
   }
 
   /// The role and those that it is a member of, directly or not.
@@ -114,7 +153,10 @@ public final class Rights {
     Deque<RoleDescriptor> open = new ArrayDeque<>(List.of(from));
     while (!open.isEmpty()) {
       RoleDescriptor role = open.poll();
-      if (reached.add(role.id()) && (role.inherit() || !byInheritance)) {
+      // An earlier release let pg_database_owner join roles, which no database's owner may gain.
+      if (reached.add(role.id())
+          && (role.inherit() || !byInheritance)
+          && role.id() != DATABASE_OWNER_ID) {
         for (Membership membership : role.memberOf()) {
           catalog.role(membership.roleId()).ifPresent(open::add);
         }
@@ -165,14 +207,14 @@ public final class Rights {
   /// Whether the user is this owner or has his rights.
   public boolean owns(Owner owner) {
     return unrestricted
-        || owner.isNamed(user)
+        || (role == null && owner.isNamed(user))
         || owner.role(catalog).filter(it -> inherited.contains(it.id())).isPresent();
   }
 
   /// Who has the rights of a schema's owner: that of its database, where it belongs to
   /// `pg_database_owner`.
   public Owner owner(SchemaDescriptor schema) {
-    return schema.owner().is(RoleDescriptor.databaseOwner())
+    return schema.owner().is(RoleDescriptor.databaseOwner()) && id() != DATABASE_OWNER_ID
         ? catalog
             .database(schema.databaseId())
             .map(DatabaseDescriptor::owner)
@@ -191,7 +233,13 @@ public final class Rights {
 
   /// Whether the user may become the role, whether he inherits from it or not.
   public boolean isMember(RoleDescriptor other) {
-    return unrestricted || (role != null && reached(catalog, role, false).contains(other.id()));
+    if (unrestricted || role == null) {
+      return unrestricted;
+    }
+    Set<Long> groups = reached(catalog, role, false);
+    return groups.contains(other.id())
+        || (other.id() == DATABASE_OWNER_ID
+            && ownerOf(databaseId).filter(it -> groups.contains(it.id())).isPresent());
   }
 
   /// Whether the user may make others members of the role.
@@ -233,7 +281,8 @@ public final class Rights {
   public boolean may(String privilege, TableDescriptor table) {
     TableDescriptor now = governing(table);
     return isOpen(table)
-        && (may(privilege, now.owner(), now.properties().privileges()) || mayOnAllData(privilege));
+        && (in(table.databaseId()).may(privilege, now.owner(), now.properties().privileges())
+            || mayOnAllData(privilege));
   }
 
   private boolean mayOnAllData(String privilege) {
@@ -264,9 +313,9 @@ public final class Rights {
   }
 
   private Stream<Privilege> granted(String privilege, TableDescriptor table) {
+    Set<Long> roles = in(table.databaseId()).inherited;
     return governing(table).properties().privileges().stream()
-        .filter(
-            it -> it.name().equals(privilege) && inherited.contains(it.roleId()) && isOpen(table));
+        .filter(it -> it.name().equals(privilege) && roles.contains(it.roleId()) && isOpen(table));
   }
 
   public boolean may(String privilege, SequenceDescriptor sequence) {

@@ -28,9 +28,7 @@ public final class Roles {
   public static SchemaChange create(
       Statement.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
     String name = last(statement.name());
-    if (context.catalog().role(name).isPresent()) {
-      throw new SqlException(SqlState.DUPLICATE_OBJECT, "role \"" + name + "\" already exists");
-    }
+    requireFree(name, context);
     RoleDescriptor fresh = RoleDescriptor.plain(context.newId().getAsLong(), name);
     RoleOptions options = statement.options();
     CatalogSnapshot catalog = context.catalog().with(changed(fresh, options, context, verifier));
@@ -41,6 +39,16 @@ public final class Roles {
       catalog = joined(fresh, true, member, context.with(catalog));
     }
     return withPasswordNotice(catalog, options, name);
+  }
+
+  /** A GRANT to a role named "public" would reach everybody, and SET ROLE "none" sets no role. */
+  private static void requireFree(String name, DdlContext context) {
+    if (name.equals("public") || name.equals("none")) {
+      throw new SqlException(SqlState.RESERVED_NAME, "role name \"" + name + "\" is reserved");
+    }
+    if (context.catalog().role(name).isPresent()) {
+      throw new SqlException(SqlState.DUPLICATE_OBJECT, "role \"" + name + "\" already exists");
+    }
   }
 
   private static SchemaChange withPasswordNotice(
@@ -98,6 +106,7 @@ public final class Roles {
 
   private static CatalogSnapshot joined(
       RoleDescriptor role, RoleDescriptor member, boolean admin, DdlContext context) {
+    requireNoDatabaseOwner(role, member);
     boolean isMember =
         !role.superuser() && Rights.of(context.catalog(), role.name(), false).isMember(member);
     boolean circle = role.id() == member.id() || isMember;
@@ -119,6 +128,20 @@ public final class Roles {
     return context.catalog().with(member.withMemberOf(memberships));
   }
 
+  /** A membership holds in all databases, but this role stands for the owner of one. */
+  private static void requireNoDatabaseOwner(RoleDescriptor group, RoleDescriptor member) {
+    if (group.id() == RoleDescriptor.DATABASE_OWNER_ID) {
+      throw new SqlException(
+          SqlState.INVALID_GRANT_OPERATION,
+          "role \"" + group.name() + "\" cannot have explicit members");
+    }
+    if (member.id() == RoleDescriptor.DATABASE_OWNER_ID) {
+      throw new SqlException(
+          SqlState.INVALID_GRANT_OPERATION,
+          "role \"" + member.name() + "\" cannot be a member of any role");
+    }
+  }
+
   /** ALTER ROLE ... RENAME. */
   public static SchemaChange rename(String name, String newName, DdlContext context) {
     RoleDescriptor role = context.role(name);
@@ -126,9 +149,7 @@ public final class Roles {
     if (name.equals(context.user())) {
       throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "current user cannot be renamed");
     }
-    if (context.catalog().role(newName).isPresent()) {
-      throw new SqlException(SqlState.DUPLICATE_OBJECT, "role \"" + newName + "\" already exists");
-    }
+    requireFree(newName, context);
     // The name is the salt of an MD5 hash.
     boolean md5 = Passwords.isMd5(role.scramVerifier());
     RoleDescriptor renamed = (md5 ? role.withScramVerifier(null) : role).withName(newName);
@@ -180,7 +201,7 @@ public final class Roles {
   public static void requireUnreserved(RoleDescriptor role) {
     if (isReserved(role)) {
       throw new SqlException(
-          new SqlState("42939"),
+          SqlState.RESERVED_NAME,
           "role name \"" + role.name() + "\" is reserved",
           "Cannot alter reserved roles.",
           null);
@@ -227,6 +248,7 @@ public final class Roles {
     List<Membership> memberOf = new ArrayList<>(role.memberOf());
     for (SqlIdentifier group : options.memberOf()) {
       RoleDescriptor found = context.role(last(group));
+      requireNoDatabaseOwner(found, role);
       memberOf.removeIf(it -> it.roleId() == found.id());
       memberOf.add(new Membership(found.id(), false, context.rights().id()));
     }

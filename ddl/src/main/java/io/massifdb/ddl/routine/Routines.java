@@ -74,8 +74,7 @@ public final class Routines {
       case RoutineChange.SetOwner it -> {
         Owner owner = Owners.newOwner(it.owner(), context);
         if (!context.rights().isUnrestricted()) {
-          requireCreate(
-              Rights.of(context.catalog(), owner.name(context.catalog()), false), routine);
+          requireCreate(context.rights().ofRole(owner.name(context.catalog())), routine);
         }
         yield routine.withOwner(owner);
       }

@@ -336,6 +336,38 @@ class WhoseRightsTest {
   }
 
   @Test
+  void theRoleOfDatabaseOwnersHasNoExplicitMemberships() {
+    for (String sql :
+        List.of(
+            "GRANT pg_database_owner TO @",
+            "GRANT @ TO pg_database_owner",
+            "CREATE ROLE @x IN ROLE pg_database_owner",
+            "CREATE ROLE @x ROLE pg_database_owner")) {
+      assertThatThrownBy(() -> administer(sql), "%s", sql)
+          .hasFieldOrPropertyWithValue("SQLState", "0LP01");
+    }
+  }
+
+  @Test
+  void theOwnerOfOneDatabaseHasNoRightsInAnother() throws SQLException {
+    administer(
+        "CREATE DATABASE @own OWNER @",
+        "ALTER TABLE t OWNER TO pg_database_owner",
+        "ALTER TABLE t SPLIT AT VALUES (2)");
+    String keys = "SELECT start_key FROM massif_internal.massif_ranges WHERE start_key IS NOT NULL";
+    List<String> visible = rows(user, keys);
+    denied(user, "TABLE t");
+    try (Connection owner = CLUSTER.connect(0, name, name + "own")) {
+      assertThat(rows(owner, keys)).isEqualTo(visible);
+      denied(owner, "REASSIGN OWNED BY pg_database_owner TO " + name);
+      run(owner, "SET ROLE pg_database_owner");
+      assertThat(rows(owner, keys)).isEqualTo(visible);
+    }
+    administer("ALTER DATABASE @ OWNER TO @");
+    assertThat(rows(user, keys)).hasSizeGreaterThan(visible.size());
+  }
+
+  @Test
   void aLargeObjectOfThePastNeedsItsOwnerThenAndNow() throws Exception {
     run(user, "SELECT lo_from_bytea(1, 'a'), lo_from_bytea(2, 'b')");
     administer("SELECT lo_from_bytea(3, 'c')");

@@ -60,7 +60,7 @@ final class PublicationRequirements {
       return;
     }
     context.requireMember(owner);
-    Rights rights = Rights.of(context.catalog(), owner, false);
+    Rights rights = context.rights().ofRole(owner);
     if (!rights.may("create", context.database())) {
       throw Rights.denied("database", context.database().name());
     }

@@ -269,7 +269,7 @@ final class Requirements {
     String owner = context.roleName(name);
     if (!owner.equals(relation.owner().name(context.catalog()))) {
       context.requireMember(owner);
-      createIn(schemaOf(relation), Rights.of(catalog, owner, false));
+      createIn(schemaOf(relation), rights.ofRole(owner));
     }
   }
 
@@ -343,7 +343,7 @@ final class Requirements {
         context.requireMember(owner);
         CollationDefinitions.find(it.name(), context)
             .filter(found -> !owner.equals(found.owner(catalog).name(catalog)))
-            .ifPresent(found -> createIn(found.schema(), Rights.of(catalog, owner, false)));
+            .ifPresent(found -> createIn(found.schema(), rights.ofRole(owner)));
       }
       case TypeChange.AlterCollation it -> {
         ownCollation(it.name());

@@ -142,7 +142,9 @@ final class RoleRequirements {
   }
 
   private void privilegesOf(SqlIdentifier role, String verb) {
-    if (!rights.has(context.role(context.roleName(role)).id())) {
+    long id = context.role(context.roleName(role)).id();
+    // These statements also reach databases, and pg_database_owner is another role in each.
+    if (!rights.has(id) || id == RoleDescriptor.DATABASE_OWNER_ID) {
       throw refusal("permission denied to " + verb + " objects");
     }
   }

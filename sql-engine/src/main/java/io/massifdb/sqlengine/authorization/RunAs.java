@@ -38,7 +38,9 @@ public sealed interface RunAs {
       for (TableDescriptor ancestor : PartitionTree.ancestors(catalog, table)) {
         // An owner without a role may be the trusted user of this session.
         if (role.role(catalog).isEmpty()
-            || Rights.of(catalog, role.name(catalog), false).owns(ancestor.owner())) {
+            || Rights.of(catalog, role.name(catalog), false)
+                .in(table.databaseId())
+                .owns(ancestor.owner())) {
           role = ancestor.owner();
         }
       }

@@ -214,7 +214,7 @@ public final class SessionPlans {
     Rights own = session.user().rights();
     return own.user().equals(viewer.role())
         ? own
-        : Rights.of(own.catalog(), viewer.role(), viewer.unrestricted());
+        : Rights.of(own.catalog(), viewer.role(), viewer.unrestricted()).in(session.databaseId());
   }
 
   private PlanCache.Key key(String sql, List<@Nullable SqlType> given, Viewer viewer) {

@@ -85,6 +85,7 @@ final class SessionOpening {
     SessionUser user =
         new SessionUser(
             identity,
+            databaseId,
             settings,
             this::catalogOfRights,
             new CatalogPast(transaction, services.history()));

@@ -29,6 +29,7 @@ public final class SessionUser {
 
   private final String login;
   private final Login identity;
+  private final long databaseId;
   private final SessionSettings settings;
   private final Supplier<CatalogSnapshot> catalog;
   private final CatalogPast past;
@@ -48,12 +49,14 @@ public final class SessionUser {
 
   SessionUser(
       Login identity,
+      long databaseId,
       SessionSettings settings,
       Supplier<CatalogSnapshot> catalog,
       CatalogPast past) {
     this.past = past;
     this.login = identity.name();
     this.identity = identity;
+    this.databaseId = databaseId;
     this.settings = settings;
     this.catalog = catalog;
     settings.askForSuperuser(() -> rights().isUnrestricted());
@@ -136,10 +139,12 @@ public final class SessionUser {
         || rightsReadPast != past.isRead()
         || !known.user().equals(current())) {
       requireNoNamesake(outer(), now);
-      known = Rights.of(now, current(), isTrusted());
+      known = Rights.of(now, current(), isTrusted()).in(databaseId);
       rightsReadPast = past.isRead();
       if (rightsReadPast) {
-        known = known.reading(new PastRead(Rights.of(now, outer(), isTrusted(outer())), past));
+        known =
+            known.reading(
+                new PastRead(Rights.of(now, outer(), isTrusted(outer())).in(databaseId), past));
       }
       rights = known;
       rightsCatalog = now;
@@ -150,7 +155,7 @@ public final class SessionUser {
   private Rights rightsOf(String user) {
     CatalogSnapshot now = catalog.get();
     requireNoNamesake(user, now);
-    return Rights.of(now, user, isTrusted(user));
+    return Rights.of(now, user, isTrusted(user)).in(databaseId);
   }
 
   /// Rights are looked up by name, so a later role of the same name must not lend its own.

@@ -92,7 +92,9 @@ public final class Deparser {
       // A reference needs no USAGE on its schema, so the owner must have that now.
       beside =
           BindContext.of(catalog, context.databaseId(), path)
-              .withAuthor(Rights.of(catalog, routine.owner().name(catalog), false));
+              .withAuthor(
+                  Rights.of(catalog, routine.owner().name(catalog), false)
+                      .in(routine.databaseId()));
     }
     try {
       return new Deparser(beside, EvaluationContext.NONE)

@@ -32,6 +32,6 @@ public record SystemContext(
         currentUser,
         searchPath,
         state,
-        Rights.of(catalog, currentUser, false));
+        Rights.of(catalog, currentUser, false).in(databaseId));
   }
 }

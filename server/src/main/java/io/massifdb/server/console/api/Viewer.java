@@ -20,7 +20,7 @@ public record Viewer(String user, Authentication authentication) {
   public List<String> databases(CatalogSnapshot catalog) {
     Rights rights = rights(catalog);
     return catalog.databases().stream()
-        .filter(it -> it.limits().allowConnections() && rights.may("connect", it))
+        .filter(it -> it.limits().allowConnections() && rights.in(it.id()).may("connect", it))
         .sorted(
             Comparator.comparing((DatabaseDescriptor it) -> !it.name().equals("massif"))
                 .thenComparingLong(DatabaseDescriptor::id))
