@@ -36,3 +36,13 @@ CREATE UNIQUE INDEX ON p (x text_pattern_ops);
 CREATE TABLE p2 (x citext) PARTITION BY LIST (x text_ops);
 -- differs: a class with another order is refused
 CREATE TABLE p3 (x text COLLATE "de-x-icu") PARTITION BY RANGE (x text_pattern_ops);
+-- A conflict target chooses the index by collation and class
+CREATE TABLE both_ways (x text, y citext UNIQUE, n int);
+CREATE UNIQUE INDEX ON both_ways (x COLLATE ci);
+CREATE UNIQUE INDEX ON both_ways (x COLLATE "C");
+CREATE UNIQUE INDEX ON both_ways (y text_pattern_ops);
+INSERT INTO both_ways VALUES ('a', 'a', 1);
+INSERT INTO both_ways (x) VALUES ('A') ON CONFLICT (x COLLATE "C") DO UPDATE SET n = 2;
+INSERT INTO both_ways (y) VALUES ('A') ON CONFLICT (y text_pattern_ops) DO UPDATE SET n = 3;
+INSERT INTO both_ways (x) VALUES ('A') ON CONFLICT (x COLLATE ci) DO UPDATE SET n = 4 RETURNING n;
+INSERT INTO both_ways (y) VALUES ('A') ON CONFLICT (y) DO UPDATE SET n = 5 RETURNING n;

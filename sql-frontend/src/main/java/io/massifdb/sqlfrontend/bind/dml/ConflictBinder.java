@@ -9,6 +9,8 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
@@ -112,32 +114,40 @@ final class ConflictBinder {
   private @Nullable IndexDescriptor inferred() {
     Scope ofTable = TableExpressions.scope(table, existing.rows().columns(), scope);
     List<Candidate> candidates = new ArrayList<>();
-    List<Candidate> ofOtherClasses = new ArrayList<>();
-    for (IndexDescriptor index : table.allIndexes()) {
-      if (index.unique() || index.isDeferrableKey()) {
-        String condition = index.predicateSql();
-        List<RexNode> conditions =
-            condition == null ? List.of() : conjuncts(TableExpressions.parse(condition), ofTable);
-        candidates.add(new Candidate(index, keys(index, ofTable, Omitted.NOTHING), conditions));
-        // A target that names no collation matches an index of any.
-        candidates.add(new Candidate(index, keys(index, ofTable, Omitted.COLLATION), conditions));
-        ofOtherClasses.add(
-            new Candidate(index, keys(index, ofTable, Omitted.OPERATOR_CLASS), conditions));
+    // A target that names no collation matches an index of any, but an exact match comes first.
+    boolean collated =
+        Each.any(conflict.target(), it -> it.expression().node() instanceof Expr.Collate);
+    for (Omitted omitted : collated ? List.of(Omitted.NOTHING) : List.of(Omitted.values())) {
+      for (IndexDescriptor index : table.allIndexes()) {
+        if (index.unique() || index.isDeferrableKey()) {
+          String condition = index.predicateSql();
+          List<RexNode> conditions =
+              condition == null ? List.of() : conjuncts(TableExpressions.parse(condition), ofTable);
+          candidates.add(new Candidate(index, keys(index, ofTable, omitted), conditions));
+        }
       }
     }
-    candidates.addAll(ofOtherClasses);
     Scope own = scope.seeing(Namespace.of(existing.entry()));
     ExpressionBinder keys = new ExpressionBinder(own.in(Clause.INDEX));
     Set<RexNode> wanted = new HashSet<>();
     conflict.target().forEach(it -> wanted.add(canonical(keys.bind(it.expression().node()).rex())));
+    Set<RexNode> withClasses = new HashSet<>();
+    if (!target.isDefinition()) {
+      conflict
+          .target()
+          .forEach(it -> withClasses.add(canonical(keys.bind(withOperatorClass(it)).rex())));
+    }
     List<RexNode> given = List.of();
     Statement.Expression predicate = conflict.predicate();
     if (predicate != null) {
       given = conjuncts(predicate.node(), own);
     }
-    for (Candidate candidate : candidates) {
-      if (wanted.equals(candidate.keys) && given.containsAll(candidate.conditions)) {
-        return candidate.index;
+    for (Set<RexNode> each :
+        target.isDefinition() ? List.of(wanted) : List.of(withClasses, wanted)) {
+      for (Candidate candidate : candidates) {
+        if (each.equals(candidate.keys) && given.containsAll(candidate.conditions)) {
+          return candidate.index;
+        }
       }
     }
     if (target.isDefinition()) {
@@ -198,6 +208,17 @@ final class ConflictBinder {
   }
 
   /// An index stores an operator class with another equality as a cast to the class's type.
+  private static Expr withOperatorClass(Statement.IndexElement element) {
+    Expr key = element.expression().node();
+    SqlIdentifier named = element.operatorClass();
+    return switch (named == null ? "" : named.names.getLast()) {
+      case "text_ops", "text_pattern_ops", "varchar_ops", "varchar_pattern_ops" ->
+          new Expr.Cast(key, SqlType.TEXT, 0);
+      case "bpchar_ops", "bpchar_pattern_ops" -> new Expr.Cast(key, SqlType.of(TypeKind.CHAR), 0);
+      default -> key;
+    };
+  }
+
   private static Expr withoutOperatorClass(Expr key, Scope ofTable) {
     if (!(key instanceof Expr.Cast cast) || cast.type().typmod() >= 0) {
       return key;
