@@ -63,8 +63,9 @@ final class DmlTarget {
   private final TableDescriptor named;
   private final String namedSchema;
 
-  /// ONLY a partitioned table, which has no rows of its own.
-  private final boolean empty;
+  /// The statement or its innermost view says ONLY of a partitioned table, which has no rows of its
+  /// own.
+  private boolean empty;
 
   /// Null unless the statement is part of a routine's stored body, or about to be.
   private final Resolutions.@Nullable ChangedTable stored;
@@ -115,6 +116,7 @@ final class DmlTarget {
         throw SimpleView.notUpdatable(table, verb);
       }
       table = below;
+      empty = view.base().only() && below.isPartitioned();
       schema = found.schema();
     }
     this.policies = new WritePolicies(table, schema, access, scope);
@@ -262,7 +264,11 @@ final class DmlTarget {
       if (barrier == null && TablePolicies.isBarrier(view.descriptor(), binding)) {
         barrier = view.descriptor().name();
       }
-      RexNode condition = barrier == null ? null : view.condition(row.views().get(i));
+      if (barrier == null) {
+        continue;
+      }
+      RexNode condition =
+          i == 0 && empty ? binding.rex().makeLiteral(false) : view.condition(row.views().get(i));
       if (condition != null) {
         shown.addFirst(
             new TablePolicies.Requirement(

@@ -27,6 +27,7 @@ import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Target;
+import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,9 +72,11 @@ public record SimpleView(
         && query.limit() == null
         && query.offset() == null
         && query.body() instanceof QueryBody.Select select
-        && isPlain(select, catalog)
+        && isPlain(select)
         && select.from().size() == 1
-        && select.from().getFirst() instanceof FromItem.Table) {
+        && select.from().getFirst() instanceof FromItem.Table base
+        && select.targets().stream().allMatch(it -> keepsRows(it.value(), base, catalog))
+        && query.order().stream().allMatch(it -> keepsRows(it.key(), base, catalog))) {
       return select;
     }
     return null;
@@ -87,17 +90,51 @@ public record SimpleView(
         null);
   }
 
-  private static boolean isPlain(QueryBody.Select select, CatalogSnapshot catalog) {
+  private static boolean isPlain(QueryBody.Select select) {
     return !select.distinct()
         && select.distinctOn().isEmpty()
         && select.groupBy().isEmpty()
-        && select.having() == null
-        && select.targets().stream()
-            .map(Target::value)
-            .noneMatch(it ->
-                it instanceof Expr.AllFields
-                    || Calls.anyIn(
-                        it, call -> !Calls.isScalar(call) || !isScalarRoutine(call, catalog)));
+        && select.having() == null;
+  }
+
+  /// Whether a query with this expression still has one row for each row of its relation.
+  private static boolean keepsRows(Expr value, FromItem.Table base, CatalogSnapshot catalog) {
+    if (value instanceof Expr.AllFields
+        || Calls.anyIn(value, call -> !Calls.isScalar(call) || !isScalarRoutine(call, catalog))) {
+      return false;
+    }
+    // An aggregate in a sub-query groups the view if it reads only the view's own relation.
+    String name = nameOf(base);
+    return Trees.any(value, it -> it instanceof FromItem.Table inner && nameOf(inner).equals(name))
+        || !Trees.any(
+            value,
+            it ->
+                it instanceof Expr.Call call
+                    && isAggregate(call, catalog)
+                    && readsOnly(call, name));
+  }
+
+  private static String nameOf(FromItem.Table table) {
+    FromItem.Alias alias = table.alias();
+    return alias == null ? table.name().getLast() : alias.name();
+  }
+
+  private static boolean readsOnly(Expr.Call call, String relation) {
+    return Trees.any(call, Expr.ColumnRef.class::isInstance)
+        && !Trees.any(
+            call,
+            it ->
+                it instanceof Expr.ColumnRef column
+                    && (column.parts().size() != 2 || !column.parts().getFirst().equals(relation)));
+  }
+
+  private static boolean isAggregate(Expr.Call call, CatalogSnapshot catalog) {
+    return Calls.isAggregate(call)
+        || (call.over() == null
+            && catalog
+                .routine(StoredText.objectId(call.simpleName()))
+                .filter(it -> it.kind() == RoutineDescriptor.Kind.AGGREGATE)
+                .isPresent());
   }
 
   /// True also for a call of no routine.

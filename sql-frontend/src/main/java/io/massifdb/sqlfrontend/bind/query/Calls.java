@@ -18,7 +18,7 @@ public final class Calls {
             || Trees.children(node).stream().anyMatch(child -> anyIn(child, wanted)));
   }
 
-  static boolean isAggregate(Expr.Call call) {
+  public static boolean isAggregate(Expr.Call call) {
     return call.over() == null && is(call, Function.Kind.AGGREGATE);
   }
 
