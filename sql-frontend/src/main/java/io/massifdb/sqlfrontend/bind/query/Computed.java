@@ -53,10 +53,15 @@ public final class Computed {
   ///
   /// @param readers all that is computed of them afterwards
   public Rows apply(Rows rows, List<RexNode> readers, Scope scope) {
+    return apply(rows, readers, UnaryOperator.identity(), scope);
+  }
+
+  /// @param beforeSets changes the rows behind the windows, if sets are still to be expanded
+  Rows apply(Rows rows, List<RexNode> readers, UnaryOperator<Rows> beforeSets, Scope scope) {
     // A window that is ordered by a set sees its rows.
     Rows expanded = SetExpansion.apply(rows, takeSetsOf(List.copyOf(windows.values())), scope);
-    return SetExpansion.apply(
-        windows.isEmpty() ? expanded : windows(expanded, readers), sets, scope);
+    Rows input = windows.isEmpty() ? expanded : windows(expanded, readers);
+    return sets.isEmpty() ? input : SetExpansion.apply(beforeSets.apply(input), sets, scope);
   }
 
   /// A window holds its rows in memory, so it carries only the columns that are read.

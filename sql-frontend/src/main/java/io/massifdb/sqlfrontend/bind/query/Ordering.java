@@ -150,6 +150,41 @@ final class Ordering {
         : new Coercion(binding).argument(value, SqlType.INT8, clause.toString());
   }
 
+  /// As in PostgreSQL, DISTINCT ON with ORDER BY chooses its rows before set-returning functions
+  /// multiply them, unless a key reads such a function.
+  Rows beforeSets(Rows input) {
+    if (distinctOn.isEmpty() || order.isEmpty()) {
+      return input;
+    }
+    Set<Integer> places = new LinkedHashSet<>(order.keySet());
+    places.addAll(distinctOn);
+    Map<RexNode, Column> keys = new LinkedHashMap<>();
+    for (int place : places) {
+      RexNode key = targets.settle(place);
+      if (Each.any(ColumnRewriter.references(key), it -> it.column().kind() == Column.Kind.SET)) {
+        return input;
+      }
+      keys.computeIfAbsent(key, _ -> scope.column("key", key.getType()));
+    }
+    Map<Column, RexNode> computed = new LinkedHashMap<>();
+    keys.forEach((key, column) -> computed.put(column, key));
+    targets.replaceAll(it -> keys.containsKey(it) ? keys.get(it).read() : it);
+    Rows chosen = firstOfEach(input.extend(computed), targets.values());
+    distinctOn.clear();
+    return chosen;
+  }
+
+  /// @param values of the targets, over the rows
+  private Rows firstOfEach(Rows rows, List<RexNode> values) {
+    return ranked(
+        rows,
+        values,
+        SqlStdOperatorTable.ROW_NUMBER,
+        Each.map(distinctOn, values::get),
+        "=",
+        binding.integer(1, SqlType.INT4));
+  }
+
   OpenQuery apply(Rows input) {
     List<Output> all = targets.all();
     if (!distinct && distinctOn.isEmpty() && order.isEmpty() && offset == null && limit == null) {
@@ -163,14 +198,7 @@ final class Ordering {
       rows = rows.over(LogicalAggregate.create(rows.node(), List.of(), keys, null, List.of()));
     }
     if (!distinctOn.isEmpty()) {
-      List<RexNode> partition = Each.map(distinctOn, it -> columns.get(it).read());
-      rows =
-          ranked(
-              rows,
-              SqlStdOperatorTable.ROW_NUMBER,
-              partition,
-              "=",
-              binding.integer(1, SqlType.INT4));
+      rows = firstOfEach(rows, rows.readAll());
     }
     List<Output> results = new ArrayList<>();
     for (Output output : all.subList(0, targets.shown())) {
@@ -181,22 +209,23 @@ final class Ordering {
     return new OpenQuery(scope, sorted(rows), results);
   }
 
-  private List<RexFieldCollation> keys(Rows rows) {
+  private List<RexFieldCollation> keys(List<RexNode> values) {
     List<RexFieldCollation> keys = new ArrayList<>();
-    order.forEach((place, item) -> keys.add(SortKeys.of(rows.columns().get(place).read(), item)));
+    order.forEach((place, item) -> keys.add(SortKeys.of(values.get(place), item)));
     return keys;
   }
 
   /// The rows whose number in the order, within their partition, compares so with `last`.
   private Rows ranked(
       Rows rows,
+      List<RexNode> values,
       SqlAggFunction numbering,
       List<RexNode> partition,
       String comparison,
       RexNode last) {
     Column number = scope.column("number", binding.types().type(SqlType.INT8, false));
     RexNode over =
-        new Windows(scope).over(numbering, List.of(), number.type(), partition, keys(rows));
+        new Windows(scope).over(numbering, List.of(), number.type(), partition, keys(values));
     return rows.extend(Map.of(number, over))
         .filter(
             new Comparisons(binding)
@@ -217,7 +246,7 @@ final class Ordering {
       if (skipped != null) {
         last = new Comparisons(binding).binary("+", Value.of(last), Value.of(skipped), 0);
       }
-      rows = ranked(rows, SqlStdOperatorTable.RANK, List.of(), "<=", last);
+      rows = ranked(rows, rows.readAll(), SqlStdOperatorTable.RANK, List.of(), "<=", last);
       taken = null;
     }
     List<RelFieldCollation> collation = new ArrayList<>();

@@ -61,11 +61,15 @@ final class SelectBinder {
         new Ordering(
             query, select.distinct(), select.distinctOn(), targets, scope.in(Clause.ORDER_BY));
 
+    boolean groups =
+        !select.groupBy().isEmpty()
+            || select.having() != null
+            || !scope.level().aggregates().isEmpty();
+    // GROUP BY may call set-returning functions of its own, so it is bound before they are
+    // collected.
+    Grouping grouping = groups ? new Grouping(select, targets, scope) : null;
     Computed computed = new Computed(scope.level());
-    if (!select.groupBy().isEmpty()
-        || select.having() != null
-        || !scope.level().aggregates().isEmpty()) {
-      Grouping grouping = new Grouping(select, targets, scope);
+    if (grouping != null) {
       rows = SetExpansion.apply(rows, computed.takeSetsOf(grouping.keys()), scope);
       targets.replaceAll(grouping::above);
       having = grouping.above(having);
@@ -75,7 +79,7 @@ final class SelectBinder {
     if (!needsResults && scope.level().sets().isEmpty()) {
       return new OpenQuery(scope, rows, List.of());
     }
-    return ordering.apply(computed.apply(rows, targets.values(), scope));
+    return ordering.apply(computed.apply(rows, targets.values(), ordering::beforeSets, scope));
   }
 
   private static RexNode condition(@Nullable Expr condition, Scope scope, String clause) {
