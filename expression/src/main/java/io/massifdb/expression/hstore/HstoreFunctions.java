@@ -11,6 +11,7 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.type.DomainChecks;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -131,6 +132,7 @@ public final class HstoreFunctions {
       String text = pairs.get(field.name());
       if (pairs.containsKey(field.name())) {
         values.add(text == null ? null : TextParser.parse(text, field.type(), site.context()));
+        DomainChecks.of(field.type()).check(values.getLast(), site.context());
       } else {
         values.add(a[0] instanceof RecordValue old ? old.values().get(values.size()) : null);
       }

@@ -35,6 +35,7 @@ public enum Ignored {
   DEFERRAL(true, "Only keys and foreign keys can be deferred."),
   GRANTOR(true, "The statement acts in the name of the current user."),
   IDENTITY_OPTION(true, "An identity sequence begins at START and belongs to its column."),
+  ON_COMMIT(true, "Only a temporary table is emptied or dropped at a commit."),
   NODE_SETTING(true, "This is a setting of the node, not of a session."),
   UNSUPPORTED_VALUE(true, "MassifDB does not support this value."),
   SUPERUSER_SETTING(true, "Only a superuser may set this parameter."),

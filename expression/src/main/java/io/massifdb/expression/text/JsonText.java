@@ -8,6 +8,7 @@ import io.massifdb.expression.value.Numeric;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,16 +28,21 @@ public final class JsonText {
   private static final int DEPTH_MAX = 1000;
 
   private final String text;
+
+  /// False for the input of the type json, which keeps any escape as it was written.
+  private final boolean decodes;
+
   private final LongLoop loop = new LongLoop();
   private int at;
   private int values;
 
-  private JsonText(String text) {
+  private JsonText(String text, boolean decodes) {
+    this.decodes = decodes;
     this.text = text;
   }
 
   public static void check(String text) {
-    parse(text);
+    parse(text, /* decodes= */ false);
   }
 
   public static String canonical(String text) {
@@ -44,7 +50,11 @@ public final class JsonText {
   }
 
   public static Object parse(String text) {
-    JsonText reader = new JsonText(text);
+    return parse(text, /* decodes= */ true);
+  }
+
+  private static Object parse(String text, boolean decodes) {
+    JsonText reader = new JsonText(text, decodes);
     Object value = reader.value(0);
     reader.skipSpace();
     if (reader.at < text.length()) {
@@ -208,6 +218,7 @@ public final class JsonText {
   private String string() {
     StringBuilder out = new StringBuilder();
     at++;
+    boolean escaped = false;
     while (true) {
       loop.turn();
       if (at >= text.length() || text.charAt(at) < ' ') {
@@ -215,8 +226,11 @@ public final class JsonText {
       }
       char c = text.charAt(at++);
       if (c == '"') {
-        return out.toString();
+        return escaped && decodes
+            ? Surrogates.requirePaired(out, SqlState.INVALID_TEXT_REPRESENTATION)
+            : out.toString();
       }
+      escaped |= c == '\\';
       out.append(c == '\\' ? escape() : c);
     }
   }
@@ -236,7 +250,7 @@ public final class JsonText {
           throw invalid();
         }
         try {
-          char code = (char) Integer.parseInt(text.substring(at, at + 4), 16);
+          char code = (char) HexFormat.fromHexDigits(text, at, at + 4);
           at += 4;
           yield code;
         } catch (NumberFormatException _) {

@@ -101,7 +101,7 @@ public final class TextParser {
       case TEXT, UNKNOWN, CSTRING, PG_NODE_TREE, ACLITEM -> text;
       case VARCHAR, CHAR -> Casts.applyModifiers(text, type, false);
       case NAME -> cutName(text);
-      case INTERNAL_CHAR -> text.isEmpty() ? "" : text.substring(0, 1);
+      case INTERNAL_CHAR -> parseInternalChar(text);
       case BYTEA -> parseBytes(text);
       case UUID -> parseUuid(text);
       case INET, CIDR -> NetworkParser.parse(text, type);
@@ -444,5 +444,19 @@ public final class TextParser {
 
   public static boolean isSpace(char c) {
     return c == ' ' || (c >= 9 && c <= 13);
+  }
+
+  /// A value of `"char"` is the first character, or the one that an octal escape names.
+  public static String parseInternalChar(String text) {
+    if (text.length() == 4 && text.matches("\\\\[0-7]{3}")) {
+      int code = Integer.parseInt(text, 1, 4, 8);
+      if (code > Byte.MAX_VALUE) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "an escape beyond ASCII is not supported for type \"char\"");
+      }
+      return code == 0 ? "" : Character.toString(code);
+    }
+    return text.isEmpty() ? "" : Character.toString(text.codePointAt(0));
   }
 }

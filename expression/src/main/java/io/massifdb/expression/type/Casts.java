@@ -273,7 +273,7 @@ public final class Casts {
         };
     return switch (to.kind()) {
       case NAME -> TextParser.cutName(text);
-      case INTERNAL_CHAR -> text.isEmpty() ? "" : text.substring(0, 1);
+      case INTERNAL_CHAR -> TextParser.parseInternalChar(text);
       default -> text;
     };
   }

@@ -41,11 +41,12 @@ public final class Zones {
               "invalid input syntax for type numeric time zone: \"" + name + "\"")
           .withHint("Numeric time zones must have \"-\" or \"+\" as first character.");
     }
-    if (!name.matches("[+-]\\d+(:\\d+){0,2}")) {
+    if (!name.matches("[+-]\\d+(:\\d*){0,2}")) {
       return parse(name);
     }
     try {
-      return Zone.ofOffset(new DateTimeText(name, "time zone").offset(name));
+      return Zone.ofOffset(
+          new DateTimeText(name, "time zone").offset(name.replaceAll(":(?!\\d)", ":0")));
     } catch (SqlException _) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE, "numeric time zone \"" + name + "\" out of range");

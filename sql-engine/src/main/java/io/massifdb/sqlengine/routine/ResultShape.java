@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.type.DomainChecks;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -87,6 +88,11 @@ record ResultShape(List<SqlType> columns, SqlType result, boolean whole) {
     RecordValue record =
         whole ? (RecordValue) values[0] : new RecordValue(columns, Arrays.asList(values));
     RowType row = result.row();
-    return record == null || row == null ? record : row.convert(record, false, context);
+    RecordValue converted =
+        record == null || row == null ? record : row.convert(record, false, context);
+    if (result.domain() != null) {
+      DomainChecks.of(result).check(converted, context);
+    }
+    return converted;
   }
 }

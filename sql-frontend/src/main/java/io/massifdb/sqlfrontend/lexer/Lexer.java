@@ -5,6 +5,7 @@ import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.text.Surrogates;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.nio.charset.StandardCharsets;
@@ -247,7 +248,9 @@ public final class Lexer {
       }
       end = readString(start, continued, escapes, text);
     }
-    add(MassifGrammarConstants.SCONST, text.toString(), true, start, end);
+    String value =
+        escapes ? Surrogates.requirePaired(text, SqlState.SYNTAX_ERROR) : text.toString();
+    add(MassifGrammarConstants.SCONST, value, true, start, end);
   }
 
   /// Where the next piece of a string begins: behind blanks with at least one line break.
@@ -407,7 +410,7 @@ public final class Lexer {
       result.appendCodePoint(value);
       i = end;
     }
-    return result.toString();
+    return Surrogates.requirePaired(result, SqlState.SYNTAX_ERROR);
   }
 
   private void quotedIdentifier(int start, int quote) {

@@ -17,6 +17,7 @@ import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.text.Surrogates;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
@@ -24,6 +25,7 @@ import io.massifdb.expression.value.ArrayValue;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntUnaryOperator;
@@ -254,12 +256,16 @@ public final class StringFunctions {
 
   private static String trim(String text, String characters, boolean left, boolean right) {
     int[] points = points(text);
+    BitSet trimmed = new BitSet();
+    for (int point : points(characters)) {
+      trimmed.set(point);
+    }
     int start = 0;
     int end = points.length;
-    while (left && start < end && characters.indexOf(points[start]) >= 0) {
+    while (left && start < end && trimmed.get(points[start])) {
       LongLoop.turn(start++);
     }
-    while (right && end > start && characters.indexOf(points[end - 1]) >= 0) {
+    while (right && end > start && trimmed.get(points[end - 1])) {
       LongLoop.turn(end--);
     }
     return part(points, start, end);
@@ -499,7 +505,10 @@ public final class StringFunctions {
       }
       i = start + digits - 1;
     }
-    return out.toString();
+    if (out.indexOf("\0") >= 0) {
+      throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "invalid Unicode code point: 0000");
+    }
+    return Surrogates.requirePaired(out, SqlState.SYNTAX_ERROR);
   }
 
   private static void registerQuoting(FunctionRegistry registry) {
