@@ -8,6 +8,7 @@ import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.MutationOperator;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -25,6 +26,7 @@ public final class ResultCursor implements AutoCloseable {
   private final ExecutionContext context;
   private boolean open;
   private boolean exhausted;
+  private boolean failed;
   private long rows;
 
   ResultCursor(
@@ -64,14 +66,21 @@ public final class ResultCursor implements AutoCloseable {
   }
 
   private @Nullable Batch pull() {
+    // An operator that has failed would go on behind the rows that it had under way.
+    if (failed) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "a cursor cannot be run after its query has failed");
+    }
     try {
       if (!open) {
         open = true;
         root.open();
       }
       return root.next();
-    } catch (SqlException e) {
-      throw scope.deferredErrors().original(e);
+    } catch (RuntimeException e) {
+      failed = true;
+      throw e instanceof SqlException error ? scope.deferredErrors().original(error) : e;
     }
   }
 
