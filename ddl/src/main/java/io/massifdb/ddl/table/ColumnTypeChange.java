@@ -55,6 +55,23 @@ final class ColumnTypeChange {
             store(changed.withColumn(column.id(), _ -> declared), context.with(change.catalog())));
   }
 
+  /**
+   * USING reads the row as it was before the statement, and the columns that the statement adds.
+   */
+  static void requireBindable(
+      Statement.Expression using, TableDescriptor table, DdlContext before, DdlContext now) {
+    try {
+      before
+          .deparser()
+          .requireBindable(using.sql(), before.catalog().table(table.id()).orElseThrow());
+    } catch (SqlException e) {
+      if (!e.state().equals(SqlState.UNDEFINED_COLUMN)) {
+        throw e;
+      }
+      now.deparser().requireBindable(using.sql(), table);
+    }
+  }
+
   /** Under COLLATE "C" other characters are letters, which indexes and checks may ask for. */
   private static boolean changesExpressions(TableDescriptor table, AlterAction.SetType set) {
     ColumnDescriptor column = column(table, set.column());
@@ -103,9 +120,7 @@ final class ColumnTypeChange {
       }
     }
     Statement.Expression using = set.using();
-    if (using != null) {
-      context.deparser().requireBindable(using.sql(), table);
-    }
+
     boolean keepsValues = using == null && !changesExpressions;
     if (keepsValues && column.type().equals(set.type())) {
       return SchemaChange.of(context.catalog());

@@ -2,6 +2,7 @@ package io.massifdb.ddl.table;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -54,6 +55,12 @@ final class ForeignKeyDefinition {
   private SchemaChange add(boolean notValid) {
     List<ColumnDescriptor> columns = columns(table, definition.columns());
     TableDescriptor parent = parent();
+    if (CatalogNames.isTemporary(parent.id(), context.catalog())
+        && !CatalogNames.isTemporary(table.id(), context.catalog())) {
+      throw new SqlException(
+          SqlState.INVALID_TABLE_DEFINITION,
+          "constraints on permanent tables may reference only permanent tables");
+    }
     List<ColumnDescriptor> referenced = referenced(parent);
     Rights rights = context.rights();
     if (!referenced.stream().allMatch(it -> rights.mayOnColumn("references", parent, it.id()))) {

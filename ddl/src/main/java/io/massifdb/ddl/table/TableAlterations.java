@@ -51,6 +51,11 @@ public final class TableAlterations {
     for (AlterAction action : statement.actions()) {
       DdlContext next = context.with(change.catalog());
       change = change.then(Definitions.settled(alter(statement, name, action, next), next));
+      if (action instanceof AlterAction.SetType(_, _, var using)
+          && using != null
+          && next.findRelation(name).orElse(null) instanceof TableDescriptor table) {
+        ColumnTypeChange.requireBindable(using, table, context, next);
+      }
       if (action instanceof AlterAction.RenameTo(var newName)) {
         name = newName;
       }

@@ -12,6 +12,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.GeneratedNames;
@@ -21,6 +22,7 @@ import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -82,7 +84,9 @@ public final class TableDefinition {
     statement.constraints().forEach(definition::addConstraint);
     definition.columns.forEach(column -> GeneratedColumnRules.check(column, definition.columns));
     SchemaChange change =
-        SchemaChange.of(
+        created(
+            statement.onCommit(),
+            context,
             definition.finish(table ->
                 table.withProperties(table.properties().withOnCommit(statement.onCommit()))));
     // A reference may be to the table itself, so it comes when the table is there.
@@ -130,7 +134,9 @@ public final class TableDefinition {
           ColumnDescriptor.of(definition.columns.size() + 1, columnNames.get(i), type, true)
               .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type, context)));
     }
-    return SchemaChange.of(
+    return created(
+        statement.onCommit(),
+        context,
         definition.finish(table -> {
           TableDescriptor result =
               table.withProperties(table.properties().withOnCommit(statement.onCommit()));
@@ -372,5 +378,15 @@ public final class TableDefinition {
       candidate += "_";
     }
     return candidate;
+  }
+
+  private static SchemaChange created(
+      TableProperties.OnCommit onCommit, DdlContext context, CatalogSnapshot catalog) {
+    SchemaChange change = SchemaChange.of(catalog);
+    return onCommit == TableProperties.OnCommit.KEEP || context.temporary()
+        ? change
+        : change.with(
+            new SchemaChange.Notice(
+                "01000", "ON COMMIT has no effect", Ignored.ON_COMMIT.reason()));
   }
 }

@@ -65,6 +65,7 @@ class IgnoredClausesTest {
           01000 | CREATE TABLE e (a int) WITH (ttl_expire_after = '1 day')
           01000 | CREATE TABLE s (a int) TABLESPACE fast
           00000 | CREATE INDEX ON t (b text_pattern_ops)
+          01000 | CREATE TABLE lasting (a int) ON COMMIT DELETE ROWS
           01000 | CREATE DATABASE german LC_COLLATE 'de_DE.UTF-8'
           01000 | ALTER TABLE t DISABLE TRIGGER unknown
           00000 | ALTER TABLE t ENABLE RULE unknown

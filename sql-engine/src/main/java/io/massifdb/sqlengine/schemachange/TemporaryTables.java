@@ -4,9 +4,14 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -56,11 +61,7 @@ public final class TemporaryTables {
       if (relation instanceof TableDescriptor table) {
         switch (table.properties().onCommit()) {
           case KEEP -> {}
-          case DELETE_ROWS ->
-              statements.runUnwatched(
-                  RunAs.ownerOf(table, catalog),
-                  "DELETE FROM ONLY " + Names.qualified(table, catalog),
-                  catalog);
+          case DELETE_ROWS -> deleteRows(table, catalog);
           case DROP -> {
             CatalogSnapshot rest =
                 Dependencies.withoutRelation(table, true, contexts.of(transaction.catalog()));
@@ -68,6 +69,31 @@ public final class TemporaryTables {
             transaction.change(rest, List.of());
           }
         }
+      }
+    }
+  }
+
+  /** No foreign key acts here, so a table that keeps its rows would be left with orphans. */
+  private void deleteRows(TableDescriptor table, CatalogSnapshot catalog) {
+    String delete = "DELETE FROM ONLY " + Names.qualified(table, catalog);
+    if (statements.runUnwatched(RunAs.ownerOf(table, catalog), delete, catalog) == 0) {
+      return;
+    }
+    List<Long> ancestors = Each.map(PartitionTree.ancestors(catalog, table), TableDescriptor::id);
+    for (Relation relation : catalog.relationsIn(table.schemaId())) {
+      if (relation instanceof TableDescriptor child
+          && child.properties().onCommit() == TableProperties.OnCommit.KEEP
+          && Each.any(
+              child.foreignKeys(),
+              key ->
+                  key.referencedTableId() == table.id()
+                      || ancestors.contains(key.referencedTableId()))) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "unsupported ON COMMIT and foreign key combination",
+            "Table \"%s\" references \"%s\", but they do not have the same ON COMMIT setting."
+                .formatted(child.name(), table.name()),
+            null);
       }
     }
   }
