@@ -25,6 +25,7 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.sqlfrontend.tree.RoleKeyword;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,7 @@ public record DdlContext(
     CatalogSnapshot catalog,
     long databaseId,
     String user,
+    String sessionUser,
     List<String> searchPath,
     LongSupplier newId,
     ValueReader values,
@@ -69,7 +71,16 @@ public record DdlContext(
 
   public DdlContext with(CatalogSnapshot changed) {
     return new DdlContext(
-        changed, databaseId, user, searchPath, newId, values, temporaryName, temporary, trusted);
+        changed,
+        databaseId,
+        user,
+        sessionUser,
+        searchPath,
+        newId,
+        values,
+        temporaryName,
+        temporary,
+        trusted);
   }
 
   /**
@@ -217,7 +228,7 @@ public record DdlContext(
       path.addFirst(schemaName);
     }
     return new DdlContext(
-        with, databaseId, user, path, newId, values, temporaryName, true, trusted);
+        with, databaseId, user, sessionUser, path, newId, values, temporaryName, true, trusted);
   }
 
   public static String last(SqlIdentifier name) {
@@ -288,16 +299,12 @@ public record DdlContext(
     }
   }
 
-  /** A role that must exist; CURRENT_USER and its kin mean the user. */
+  /** The name of a role that must exist, or of the user whom a key word means. */
   public String roleName(SqlIdentifier role) {
-    String name = last(role);
-    boolean self =
-        name.equalsIgnoreCase("current_user")
-            || name.equalsIgnoreCase("session_user")
-            || name.equalsIgnoreCase("current_role");
-    if (self) {
-      return user;
+    if (role instanceof RoleKeyword keyword) {
+      return keyword.isSessionUser() ? sessionUser : user;
     }
+    String name = last(role);
     if (catalog.role(name).isEmpty()) {
       throw new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist");
     }

@@ -34,6 +34,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
+import io.massifdb.sqlfrontend.tree.RoleKeyword;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -314,7 +315,14 @@ public final class DdlStatements {
 
   public static SchemaChange createSchema(Statement.CreateSchema statement, DdlContext context) {
     SqlIdentifier given = statement.name();
-    String owner = statement.owner() == null ? context.user() : statement.owner();
+    SqlIdentifier role = statement.owner();
+    // A trusted user may name itself although it has no role.
+    String owner =
+        switch (role) {
+          case null -> context.user();
+          case RoleKeyword _ -> context.roleName(role);
+          default -> last(role);
+        };
     String name = given == null ? owner : last(given);
     context.requireOnDatabase("create");
     context.requireMember(owner);

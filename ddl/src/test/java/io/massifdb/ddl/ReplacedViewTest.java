@@ -47,6 +47,7 @@ class ReplacedViewTest {
         catalog,
         1,
         "postgres",
+        "postgres",
         List.of("public"),
         () -> 100,
         new NoValues(),

@@ -222,6 +222,11 @@ public final class Rights {
         : schema.owner();
   }
 
+  /// PUBLIC, the user's role, and those that it inherits from, the nearest first.
+  public List<Long> roleIds() {
+    return List.copyOf(inherited);
+  }
+
   /// Whether the user has the privileges of a role.
   public boolean has(long roleId) {
     return unrestricted || inherited.contains(roleId);

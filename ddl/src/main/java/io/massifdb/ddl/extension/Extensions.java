@@ -13,6 +13,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.type.CompositeCascades;
 import io.massifdb.expression.SqlException;
@@ -87,13 +88,15 @@ public final class Extensions {
                   new SqlException(
                       SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in"));
     }
-    return install(
-        new InstalledExtension(
-            extension,
-            schemaId(schema, extension, context),
-            extension.comment(),
-            active.test(FormatFeature.OWNERS_BY_ID) ? Owners.idOfUser(context) : 0),
-        context);
+    return DefaultGrants.forExtension(context)
+        .then(
+            install(
+                new InstalledExtension(
+                    extension,
+                    schemaId(schema, extension, context),
+                    extension.comment(),
+                    active.test(FormatFeature.OWNERS_BY_ID) ? Owners.idOfUser(context) : 0),
+                context));
   }
 
   private static SchemaChange unchanged(String verb, Extension extension, DdlContext context) {
@@ -188,13 +191,15 @@ public final class Extensions {
     if (!mayCreate) {
       throw Rights.denied("schema", move.schema());
     }
-    return install(
-        new InstalledExtension(
-            found.extension(),
-            schemaId(move.schema(), found.extension(), context),
-            found.comment(),
-            found.ownerId()),
-        context);
+    return DefaultGrants.forExtension(context)
+        .then(
+            install(
+                new InstalledExtension(
+                    found.extension(),
+                    schemaId(move.schema(), found.extension(), context),
+                    found.comment(),
+                    found.ownerId()),
+                context));
   }
 
   /// Dumps repeat an extension's own comment, and are restored by any role.
@@ -204,9 +209,11 @@ public final class Extensions {
       return SchemaChange.of(context.catalog());
     }
     requireOwner(name, context);
-    return install(
-        new InstalledExtension(found.extension(), found.schemaId(), text, found.ownerId()),
-        context);
+    return DefaultGrants.forExtension(context)
+        .then(
+            install(
+                new InstalledExtension(found.extension(), found.schemaId(), text, found.ownerId()),
+                context));
   }
 
   private static SchemaChange drop(ExtensionChange.Drop drop, DdlContext context) {

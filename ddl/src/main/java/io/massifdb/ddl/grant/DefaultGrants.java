@@ -18,8 +18,10 @@ import io.massifdb.catalog.privilege.DefaultPrivileges.Kind;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.role.Owners;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -185,6 +187,21 @@ public final class DefaultGrants {
       }
     }
     return granted;
+  }
+
+  /** Warns if the user's defaults would keep the objects of a new extension from other roles. */
+  public static SchemaChange forExtension(DdlContext context) {
+    long roleId = Owners.idOfUser(context);
+    boolean withheld =
+        Each.any(
+            context.database().defaultPrivileges(),
+            it ->
+                it.roleId() == roleId
+                    && it.schemaId() == 0
+                    && !it.privileges().containsAll(it.kind().usual()));
+    return withheld
+        ? UnenforcedGrants.warning("the functions and types of extensions", context)
+        : SchemaChange.of(context.catalog());
   }
 
   /** Without what is about a schema that goes. */

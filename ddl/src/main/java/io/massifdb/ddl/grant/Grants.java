@@ -326,7 +326,11 @@ public final class Grants {
     Set<Wanted> wanted = new LinkedHashSet<>();
     for (GrantedPrivilege privilege : statement.privileges()) {
       String name = privilege.name().equals("temp") ? "temporary" : privilege.name();
-      if (privilege.columns().isEmpty() || table == null) {
+      if (table == null && !privilege.columns().isEmpty()) {
+        throw new SqlException(
+            SqlState.INVALID_GRANT_OPERATION, "column privileges are only valid for relations");
+      }
+      if (privilege.columns().isEmpty()) {
         if (name.equals("all")) {
           known.forEach(each -> wanted.add(new Wanted(each, 0)));
         } else {
@@ -374,6 +378,7 @@ public final class Grants {
                   + before.name()
                   + "\""));
     }
+    GrantChains chains = new GrantChains(context.rights(), before.owner());
     List<Privilege> privileges = before.privileges();
     for (SqlIdentifier grantee : statement.grantees()) {
       long roleId = grantee(grantee);
@@ -410,10 +415,12 @@ public final class Grants {
         Privilege privilege =
             new Privilege(
                 roleId, each.name(), each.columnId(), statement.withOption(), permit.grantorId());
-        privileges =
-            statement.revoke()
-                ? revoked(privileges, privilege)
-                : Privilege.with(privileges, privilege);
+        if (statement.revoke()) {
+          privileges = revoked(privileges, privilege, chains);
+        } else {
+          chains.requireNoCircle(privileges, privilege);
+          privileges = Privilege.with(privileges, privilege);
+        }
       }
     }
     return before.with(privileges, notices);
@@ -426,49 +433,25 @@ public final class Grants {
   }
 
   /** A privilege on a table that goes takes those on its columns along. */
-  private List<Privilege> revoked(List<Privilege> held, Privilege removed) {
-    List<Privilege> result = held;
+  private List<Privilege> revoked(List<Privilege> held, Privilege removed, GrantChains chains) {
+    // Earlier releases named the member as the grantor where its group held the option.
+    long member = removed.grantorId() == Privilege.PUBLIC ? Privilege.PUBLIC : chains.rights().id();
+    List<Privilege> rest = held;
     for (Privilege each : held) {
-      boolean meant =
-          each.roleId() == removed.roleId()
-              && each.name().equals(removed.name())
-              && each.grantorId() == removed.grantorId()
-              && (removed.columnId() == 0 || each.columnId() == removed.columnId());
-      if (meant) {
-        result = Privilege.without(result, each, statement.optionOnly());
-        result = withoutDependents(result, each);
+      if (each.roleId() == removed.roleId()
+          && each.name().equals(removed.name())
+          && (each.grantorId() == removed.grantorId() || each.grantorId() == member)
+          && (removed.columnId() == 0 || each.columnId() == removed.columnId())) {
+        rest = Privilege.without(rest, each, statement.optionOnly());
       }
     }
-    return result;
-  }
-
-  /** What the role passed on without having it any more goes too, with CASCADE. */
-  private List<Privilege> withoutDependents(List<Privilege> held, Privilege gone) {
-    boolean keepsOption =
-        held.stream()
-            .anyMatch(it ->
-                it.roleId() == gone.roleId()
-                    && it.name().equals(gone.name())
-                    && it.columnId() == gone.columnId()
-                    && it.grantable());
-    List<Privilege> result = held;
-    for (Privilege each : held) {
-      boolean depends =
-          !keepsOption
-              && gone.roleId() != Privilege.PUBLIC
-              && each.grantorId() == gone.roleId()
-              && each.name().equals(gone.name())
-              && (gone.columnId() == 0 || each.columnId() == gone.columnId());
-      if (depends) {
-        if (!statement.cascade()) {
-          throw new SqlException(
-              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-              "dependent privileges exist",
-              null,
-              "Use CASCADE to revoke them too.");
-        }
-        result = withoutDependents(Privilege.without(result, each, false), each);
-      }
+    List<Privilege> result = chains.withoutAbandoned(held, rest);
+    if (result.size() < rest.size() && !statement.cascade()) {
+      throw new SqlException(
+          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+          "dependent privileges exist",
+          null,
+          "Use CASCADE to revoke them too.");
     }
     return result;
   }

@@ -7,6 +7,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.system.BuiltInNames;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Locale;
@@ -32,8 +33,14 @@ final class UnenforcedGrants {
           yield builtInFunctions(statement, context);
         }
         // The routines of users are left to the caller.
-        var _ = context.schemaNamed(last(name));
-        yield SchemaChange.of(context.catalog());
+        long schemaId = context.schemaNamed(last(name)).id();
+        yield revokesFromAll(statement)
+                && !kind.equals("all procedures")
+                && Each.any(
+                    context.database().installations().extensions(),
+                    it -> it.schemaId() == schemaId)
+            ? warning("the functions of extensions", context)
+            : SchemaChange.of(context.catalog());
       }
       case "type", "domain" -> {
         requirePrivilege(statement, "usage", kind);

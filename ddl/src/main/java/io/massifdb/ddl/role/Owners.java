@@ -15,12 +15,14 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Drops;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.extension.ExtensionDrops;
 import io.massifdb.ddl.grant.DefaultGrants;
+import io.massifdb.ddl.grant.GrantChains;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
 import io.massifdb.ddl.type.CollationDefinitions;
@@ -49,7 +51,8 @@ public final class Owners {
 
       catalog =
           newOwner == null
-              ? withoutPrivileges(dropped(role, statement.cascade(), context.with(catalog)), role)
+              ? withoutPrivileges(
+                  dropped(role, statement.cascade(), context.with(catalog)), role, context.rights())
               : handedOver(role, context.roleName(newOwner), context.with(catalog));
     }
     return SchemaChange.of(catalog);
@@ -164,15 +167,17 @@ public final class Owners {
   }
 
   /** Nothing is granted to the role or by it any more, in any database. */
-  private static CatalogSnapshot withoutPrivileges(CatalogSnapshot catalog, RoleDescriptor role) {
+  private static CatalogSnapshot withoutPrivileges(
+      CatalogSnapshot catalog, RoleDescriptor role, Rights rights) {
+    GrantChains chains = new GrantChains(rights, Owner.NOBODY);
     CatalogSnapshot result = catalog;
     for (DatabaseDescriptor database : catalog.databases()) {
       DatabaseDescriptor rest = DefaultGrants.withoutRole(database, role);
       if (mentions(rest.privileges(), role)) {
-        rest = rest.withPrivileges(without(rest.privileges(), role));
+        rest = rest.withPrivileges(without(rest.privileges(), role, chains));
       }
       if (mentions(rest.languages().all(), role)) {
-        rest = rest.withLanguages(rest.languages().map(held -> without(held, role)));
+        rest = rest.withLanguages(rest.languages().map(held -> without(held, role, chains)));
       }
       if (!rest.equals(database)) {
         result = result.with(rest);
@@ -180,13 +185,13 @@ public final class Owners {
     }
     for (SchemaDescriptor schema : catalog.schemas()) {
       if (mentions(schema.privileges(), role)) {
-        result = result.with(schema.withPrivileges(without(schema.privileges(), role)));
+        result = result.with(schema.withPrivileges(without(schema.privileges(), role, chains)));
       }
     }
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableDescriptor table
           && mentions(table.properties().privileges(), role)) {
-        List<Privilege> rest = without(table.properties().privileges(), role);
+        List<Privilege> rest = without(table.properties().privileges(), role, chains);
         result =
             result.with(
                 table
@@ -194,14 +199,14 @@ public final class Owners {
                     .withVersion(table.version() + 1));
       }
       if (relation instanceof TypeDescriptor type && mentions(type.privileges(), role)) {
-        result = result.with(type.withPrivileges(without(type.privileges(), role)));
+        result = result.with(type.withPrivileges(without(type.privileges(), role, chains)));
       }
       if (relation instanceof RoutineDescriptor routine && mentions(routine.privileges(), role)) {
-        result = result.with(routine.withPrivileges(without(routine.privileges(), role)));
+        result = result.with(routine.withPrivileges(without(routine.privileges(), role, chains)));
       }
       if (relation instanceof SequenceDescriptor sequence
           && mentions(sequence.privileges(), role)) {
-        result = result.with(sequence.withPrivileges(without(sequence.privileges(), role)));
+        result = result.with(sequence.withPrivileges(without(sequence.privileges(), role, chains)));
       }
     }
     return result;
@@ -212,10 +217,11 @@ public final class Owners {
         .anyMatch(it -> it.roleId() == role.id() || it.grantorId() == role.id());
   }
 
-  private static List<Privilege> without(List<Privilege> privileges, RoleDescriptor role) {
-    return privileges.stream()
-        .filter(it -> it.roleId() != role.id() && it.grantorId() != role.id())
-        .toList();
+  private static List<Privilege> without(
+      List<Privilege> privileges, RoleDescriptor role, GrantChains chains) {
+    return chains.withoutAbandoned(
+        privileges,
+        Each.filter(privileges, it -> it.roleId() != role.id() && it.grantorId() != role.id()));
   }
 
   /** An error when something belongs to the role, or something was granted to it. */

@@ -349,6 +349,21 @@ class WhoseRightsTest {
   }
 
   @Test
+  void revokingFromAnExtensionWarns() throws SQLException {
+    administer("ALTER DEFAULT PRIVILEGES REVOKE EXECUTE ON FUNCTIONS FROM PUBLIC");
+    for (String sql :
+        List.of(
+            "CREATE EXTENSION pg_trgm",
+            "REVOKE EXECUTE ON ALL FUNCTIONS IN SCHEMA public FROM PUBLIC")) {
+      try (var statement = admin.createStatement()) {
+        statement.execute(sql);
+        assertThat((Throwable) statement.getWarnings())
+            .hasMessageContaining("of extensions have no effect");
+      }
+    }
+  }
+
+  @Test
   void theOwnerOfOneDatabaseHasNoRightsInAnother() throws SQLException {
     administer(
         "CREATE DATABASE @own OWNER @",

@@ -1,8 +1,10 @@
 package io.massifdb.sqlengine.authorization;
 
 import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.GrantAuthority;
+import io.massifdb.expression.collect.Each;
 import java.util.List;
 import java.util.Set;
 
@@ -18,11 +20,19 @@ record GrantOptions(Rights rights) implements GrantAuthority {
         && !isCoveredByAllData(target)) {
       throw Rights.denied(target.kind(), target.name());
     }
-    List<Wanted> grantable =
-        wanted.stream()
-            .filter(it -> rights.mayGrant(it.name(), it.columnId(), target.owner(), target.held()))
-            .toList();
-    return new Permit(grantable, rights.id());
+    // The grantor is the nearest of the user's roles that holds the most of these options itself.
+    Permit best = new Permit(List.of(), rights.id());
+    for (long roleId : rights.roleIds()) {
+      List<Privilege> own = Each.filter(target.held(), it -> it.roleId() == roleId);
+      List<Wanted> grantable =
+          wanted.stream()
+              .filter(it -> rights.mayGrant(it.name(), it.columnId(), target.owner(), own))
+              .toList();
+      if (grantable.size() > best.privileges().size()) {
+        best = new Permit(grantable, roleId);
+      }
+    }
+    return best;
   }
 
   private boolean isCoveredByAllData(Target target) {

@@ -42,6 +42,7 @@ public final class DdlContexts {
         catalog,
         session.databaseId(),
         session.user().current(),
+        session.user().session(),
         searchPath,
         services.catalog()::newId,
         new DdlValues(session, transaction, services.planner(), ownStatements, services.version()),

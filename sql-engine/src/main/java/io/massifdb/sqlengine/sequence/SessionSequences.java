@@ -26,7 +26,9 @@ public final class SessionSequences implements SequenceAccess {
   private final Supplier<Rights> rights;
   private final Supplier<String> temporarySchema;
   private final Map<Long, Long> obtained = new TreeMap<>();
-  private @Nullable Long last;
+
+  /** The sequence of the latest nextval; 0 before the first. */
+  private long lastSequence;
 
   public SessionSequences(
       SequenceStore store,
@@ -69,7 +71,7 @@ public final class SessionSequences implements SequenceAccess {
       restart.position = new SequencePosition(value, true);
     }
     obtained.put(sequenceOid, value);
-    last = value;
+    lastSequence = sequenceOid;
     return value;
   }
 
@@ -104,7 +106,7 @@ public final class SessionSequences implements SequenceAccess {
   public void discard() {
     reservations.discardAll();
     obtained.clear();
-    last = null;
+    lastSequence = 0;
   }
 
   private void requireWritable(String function) {
@@ -159,10 +161,15 @@ public final class SessionSequences implements SequenceAccess {
 
   @Override
   public long last() {
-    Long value = last;
+    Long value = obtained.get(lastSequence);
     if (value == null) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "lastval is not yet defined in this session");
+    }
+    if (transaction.catalog().relation(lastSequence).orElse(null)
+            instanceof SequenceDescriptor sequence
+        && !mayTakeForIdentity(sequence)) {
+      require(sequence, "usage", "select");
     }
     return value;
   }

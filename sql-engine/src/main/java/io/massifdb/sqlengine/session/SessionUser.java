@@ -64,7 +64,7 @@ public final class SessionUser {
   }
 
   /** {@code session_user}. */
-  String session() {
+  public String session() {
     return settings.get(SESSION);
   }
 

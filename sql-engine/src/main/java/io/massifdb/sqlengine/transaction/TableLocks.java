@@ -1,8 +1,11 @@
 package io.massifdb.sqlengine.transaction;
 
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
@@ -34,10 +37,16 @@ public record TableLocks(
           executor
               .plans()
               .of("SELECT 1 FROM " + table + (excludes ? " FOR UPDATE" : ""), List.of());
+      long named =
+          CatalogNames.relation(
+                  name.names,
+                  transaction.catalog(),
+                  session.databaseId(),
+                  session.searchPath().all())
+              .map(Relation::id)
+              .orElse(0L);
       executor.requireRights(
-          read.accesses().stream()
-              .filter(it -> checkAll || !(it instanceof Access.OnRelation on && on.owner() == null))
-              .toList());
+          Each.filter(read.accesses(), it -> checkAll || isNeededBelow(named, it)));
       tables.addAll(read.tables());
     }
     Runnable patience = patience(lock.nowait());
@@ -46,6 +55,13 @@ public record TableLocks(
     } else if (transaction.fence(tables, patience)) {
       transaction.seen(); // a silent new attempt would go on without the fence
     }
+  }
+
+  /** Below a view with {@code security_invoker} the user needs the right to lock, not to read. */
+  private static boolean isNeededBelow(long named, Access access) {
+    return !(access instanceof Access.OnRelation on)
+        || on.owner() != null
+        || (on.relationId() != named && on.privilege().equals("update"));
   }
 
   private static TableMode mode(String mode) {

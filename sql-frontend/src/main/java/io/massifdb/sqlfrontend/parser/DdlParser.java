@@ -278,9 +278,9 @@ final class DdlParser {
     in.expect("schema");
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = in.at(EOF) || in.word(1, "authorization") ? null : in.SimpleIdentifier();
-    String owner = null;
+    SqlIdentifier owner = null;
     if (in.accept("authorization")) {
-      owner = new RoleParser(statements).role().getSimple();
+      owner = new RoleParser(statements).role();
     }
     if (name == null && owner == null) {
       throw in.syntaxError(in.peek(1));

@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.RoleKeyword;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.RoleOptions;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class RoleParser {
   /// A role's name; CURRENT_USER and its kin stand for themselves.
   SqlIdentifier role() throws ParseException {
     if (in.at(CURRENT_USER) || in.at(SESSION_USER) || in.at(CURRENT_ROLE)) {
-      return in.Label();
+      return new RoleKeyword(in.Label());
     }
     return in.SimpleIdentifier();
   }

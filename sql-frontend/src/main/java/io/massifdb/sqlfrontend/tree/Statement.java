@@ -356,7 +356,8 @@ public sealed interface Statement {
   record RefreshMaterializedView(SqlIdentifier name, boolean concurrently, boolean withData)
       implements Statement {}
 
-  record CreateSchema(@Nullable SqlIdentifier name, boolean ifNotExists, @Nullable String owner)
+  record CreateSchema(
+      @Nullable SqlIdentifier name, boolean ifNotExists, @Nullable SqlIdentifier owner)
       implements Statement {}
 
   record CreateDatabase(SqlIdentifier name, Map<String, String> options) implements Statement {}

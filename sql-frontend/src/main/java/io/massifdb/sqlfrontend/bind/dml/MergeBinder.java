@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
 import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.Heading;
@@ -254,6 +255,8 @@ final class MergeBinder {
           });
     }
     if (changes.isEmpty()) {
+      // The statement still locks the rows that it matches.
+      target.note("select", Access.ANY_COLUMN);
       Rows none = stored.filter(binding.rex().makeLiteral(false));
       changes.add(
           new BoundStatement.Delete(

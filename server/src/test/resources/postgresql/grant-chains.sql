@@ -1,0 +1,67 @@
+-- A member grants in the name of the group that holds the option
+CREATE ROLE gc_group;
+CREATE ROLE gc_member IN ROLE gc_group;
+CREATE ROLE gc_x;
+CREATE ROLE gc_y;
+CREATE TABLE t (i int, j int);
+CREATE VIEW held AS SELECT grantor::regrole::text, grantee::regrole::text, privilege_type, is_grantable FROM pg_class, aclexplode(relacl) WHERE relname = 't' AND grantor <> relowner ORDER BY 1, 2, 3;
+GRANT SELECT ON held TO PUBLIC;
+GRANT SELECT, UPDATE ON t TO gc_group WITH GRANT OPTION;
+GRANT INSERT ON t TO gc_member WITH GRANT OPTION;
+SET ROLE gc_member;
+GRANT SELECT, UPDATE, INSERT ON t TO gc_x WITH GRANT OPTION;
+GRANT INSERT ON t TO gc_y;
+TABLE held;
+SET ROLE gc_group;
+REVOKE UPDATE ON t FROM gc_x;
+GRANT UPDATE ON t TO gc_y;
+SET ROLE gc_member;
+REVOKE UPDATE ON t FROM gc_y;
+SET ROLE gc_x;
+GRANT SELECT ON t TO gc_y WITH GRANT OPTION;
+TABLE held;
+-- An option cannot go in a circle
+GRANT SELECT ON t TO gc_group WITH GRANT OPTION;
+GRANT SELECT ON t TO gc_x WITH GRANT OPTION;
+SET ROLE gc_y;
+GRANT SELECT ON t TO gc_group WITH GRANT OPTION;
+GRANT SELECT ON t TO gc_group;
+RESET ROLE;
+-- Revoking follows the whole chain
+REVOKE SELECT ON t FROM gc_group;
+BEGIN;
+REVOKE GRANT OPTION FOR SELECT ON t FROM gc_group CASCADE;
+TABLE held;
+ROLLBACK;
+DROP OWNED BY gc_group;
+TABLE held;
+SELECT has_table_privilege(oid, 't', 'SELECT'), has_any_column_privilege(oid, 't', 'INSERT'), has_schema_privilege(oid, 'public', 'USAGE') FROM pg_roles WHERE rolname = 'gc_y';
+GRANT USAGE (i) ON SCHEMA public TO gc_x;
+-- Key words for roles
+CREATE ROLE "current_user";
+GRANT DELETE ON t TO "current_user";
+CREATE PROCEDURE admit() SECURITY DEFINER LANGUAGE plpgsql AS $$BEGIN GRANT TRUNCATE ON t TO SESSION_USER; CREATE SCHEMA AUTHORIZATION SESSION_USER; END$$;
+SET SESSION AUTHORIZATION gc_x;
+CALL admit();
+RESET SESSION AUTHORIZATION;
+SELECT has_table_privilege('current_user', 't', 'DELETE'), has_table_privilege('gc_x', 't', 'TRUNCATE');
+SELECT nspowner::regrole::text FROM pg_namespace WHERE nspname = 'gc_x';
+-- Statements that show no row still take a privilege
+CREATE VIEW invoked WITH (security_invoker) AS TABLE t;
+GRANT UPDATE ON invoked TO gc_group;
+CREATE SEQUENCE s;
+SELECT nextval('s'), setval('s', 99), lastval();
+SET ROLE gc_group;
+SELECT lastval();
+MERGE INTO t USING (SELECT 1) s ON true WHEN MATCHED THEN DO NOTHING;
+BEGIN;
+LOCK invoked;
+ROLLBACK;
+RESET ROLE;
+GRANT UPDATE ON t TO gc_group;
+BEGIN;
+SET LOCAL ROLE gc_group;
+LOCK invoked;
+ROLLBACK;
+DROP OWNED BY gc_group, gc_member, gc_x, gc_y, "current_user";
+DROP ROLE gc_group, gc_member, gc_x, gc_y, "current_user";
