@@ -218,7 +218,9 @@ final class CrossRules {
                 : choices.any(
                     "security_barrier", "security_invoker", "security_barrier, security_invoker"),
             ")"),
-        " AS SELECT * FROM " + source,
+        " AS SELECT * FROM ",
+        draft.maybe(8, "ONLY "),
+        source,
         draft.maybe(85, " WHERE " + condition()),
         draft.maybe(35, " WITH " + choices.any("LOCAL", "CASCADED") + " CHECK OPTION"),
         Tree.option(NEXT, "GRANT ALL ON " + name + " TO " + CrossTables.everybody()),
@@ -243,7 +245,7 @@ final class CrossRules {
             ? "INSERT"
             : choices.any("SELECT", "INSERT", "UPDATE", "DELETE", "ALL");
     String role = draft.role();
-    int kind = choices.below(8);
+    int kind = choices.below(9);
     if (kind < 4 && !privilege.equals("SELECT") && !privilege.equals("ALL")) {
       if (grantsAllWrites) {
         return "GRANT ALL ON " + relation + " TO " + role;
@@ -259,8 +261,21 @@ final class CrossRules {
       case 4 -> "GRANT " + group() + " TO " + choices.any("fuzz_bob", "fuzz_eve");
       case 5 -> "ALTER ROLE " + role + choices.any(" BYPASSRLS", " NOINHERIT");
       case 6 -> "REASSIGN OWNED BY " + role + " TO " + draft.role();
+      case 7 -> grantChain(relation, role);
       default -> "ALTER TABLE " + relation + " OWNER TO " + role;
     };
+  }
+
+  /// A grant option passes through other roles, which may be members of its holder, and is revoked.
+  private String grantChain(String relation, String holder) {
+    String grant = "GRANT SELECT ON " + relation + " TO %s WITH GRANT OPTION";
+    draft.add(grant.formatted(holder));
+    for (int i = 0; i < 2; i++) {
+      draft.addAs(draft.role(), grant.formatted(draft.role()));
+    }
+    return "REVOKE %sSELECT ON %s FROM %s%s"
+        .formatted(
+            choices.any("", "GRANT OPTION FOR "), relation, holder, choices.any("", " CASCADE"));
   }
 
   private String group() {
