@@ -36,6 +36,7 @@ INSERT INTO pairs SELECT paired(1, 2) #= 'low=>3';
 SELECT ROW(1, 2)::pair #= 'low=>0';
 -- Half of a surrogate pair is no character
 SELECT E'\ud83d\ude00', U&'\d83d\de00', unistr('\d83d\de00'), '"\ud83d\ude00"'::jsonb, '"\ud83d"'::json;
+SELECT json_typeof('["\ud83d"]'), json_array_length('["\ud83d"]');
 SELECT E'a\ud83d';
 SELECT U&'\de00\d83d';
 SELECT unistr('\d83dx');

@@ -41,8 +41,9 @@ public final class JsonText {
     this.text = text;
   }
 
-  public static void check(String text) {
-    parse(text, /* decodes= */ false);
+  /// As [#parse], but its strings may hold halves of surrogate pairs.
+  public static Object check(String text) {
+    return parse(text, /* decodes= */ false);
   }
 
   public static String canonical(String text) {

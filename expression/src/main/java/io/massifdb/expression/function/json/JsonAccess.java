@@ -70,7 +70,7 @@ final class JsonAccess {
     SqlType value = type.equals("json") ? SqlType.JSON : SqlType.JSONB;
     registry.strict(
         type + "_typeof" + of + "text",
-        (a, _) -> JsonFunctions.typeName(JsonText.parse(text(a, 0))));
+        (a, _) -> JsonFunctions.typeName(JsonText.check(text(a, 0))));
     registry.strict(
         type + "_array_length" + of + "int4",
         (a, _) -> elements(text(a, 0), "get array length of").count());
