@@ -19,6 +19,7 @@ final class CallNode extends CompiledExpression {
   private final Function.Scalar code;
   private final CompiledExpression[] arguments;
   private final List<SqlType> types;
+  private int volatileCalls;
 
   CallNode(Expression.Call call, CompiledExpression[] arguments) {
     super(call.type());
@@ -69,6 +70,9 @@ final class CallNode extends CompiledExpression {
       }
     }
     Headroom.require(2 * length);
+    if (function.isVolatile()) {
+      Headroom.requireForEffect(volatileCalls++);
+    }
     return code.call(values, site);
   }
 

@@ -23,6 +23,7 @@ public final class Headroom {
   private static final int OBJECT_BYTES = 64;
 
   private static final int OBJECTS_PER_LOOK = LARGE_BYTES / OBJECT_BYTES;
+  private static final int EFFECTS_PER_LOOK = 128;
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
   private static final long RESERVE_BYTES = Math.min(HEAP_BYTES / 5, 256L << 20);
 
@@ -74,6 +75,16 @@ public final class Headroom {
   public static void requireForStep(int steps) {
     if ((steps + 1) % OBJECTS_PER_LOOK == 0) {
       require(LARGE_BYTES);
+    }
+  }
+
+  /// For each step that may leave something in the session, such as a setting or a prepared
+  /// statement.
+  ///
+  /// @param steps how many there were so far
+  public static void requireForEffect(int steps) {
+    if ((steps + 1) % EFFECTS_PER_LOOK == 0) {
+      look(LARGE_BYTES);
     }
   }
 

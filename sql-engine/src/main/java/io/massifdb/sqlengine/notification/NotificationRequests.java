@@ -2,9 +2,12 @@ package io.massifdb.sqlengine.notification;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.txnlayer.TransactionLimits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The LISTEN, UNLISTEN and NOTIFY of a transaction, which take effect when it commits. */
@@ -12,7 +15,15 @@ public final class NotificationRequests {
   private static final int PAYLOAD_BYTES_MAX = 7999;
   private static final int CHANNEL_BYTES_MAX = 63;
 
+  /** The commit stores all notifications as one value, which has the size limit of a row. */
+  private static final long TOTAL_BYTES_MAX = TransactionLimits.DEFAULT.onePhaseBytesMax();
+
   private final List<Request> requests = new ArrayList<>();
+
+  /** Each text is sent once for a channel, as in PostgreSQL. */
+  private final Set<Request.Notify> distinct = new HashSet<>();
+
+  private long totalBytes;
 
   public sealed interface Request {
     record Listen(String channel) implements Request {}
@@ -24,8 +35,18 @@ public final class NotificationRequests {
   }
 
   void add(Request request) {
-    if (request instanceof Request.Notify(String channel, String payload)) {
-      check(channel, payload);
+    if (request instanceof Request.Notify notify) {
+      check(notify.channel(), notify.payload());
+      if (distinct.contains(notify)) {
+        return;
+      }
+      if (totalBytes + bytes(notify) > TOTAL_BYTES_MAX) {
+        throw new SqlException(
+            SqlState.PROGRAM_LIMIT_EXCEEDED,
+            "the notifications of a transaction can have at most " + TOTAL_BYTES_MAX + " bytes");
+      }
+      distinct.add(notify);
+      totalBytes += bytes(notify);
     }
     requests.add(request);
   }
@@ -40,6 +61,10 @@ public final class NotificationRequests {
     if (bytes(payload) > PAYLOAD_BYTES_MAX) {
       throw invalid("payload string too long");
     }
+  }
+
+  private static int bytes(Request.Notify notify) {
+    return bytes(notify.channel()) + bytes(notify.payload());
   }
 
   private static int bytes(String text) {
@@ -60,10 +85,15 @@ public final class NotificationRequests {
   }
 
   public void rollbackTo(int mark) {
-    requests.subList(mark, requests.size()).clear();
+    while (requests.size() > mark) {
+      if (requests.removeLast() instanceof Request.Notify notify) {
+        distinct.remove(notify);
+        totalBytes -= bytes(notify);
+      }
+    }
   }
 
   public void clear() {
-    requests.clear();
+    rollbackTo(0);
   }
 }

@@ -9,6 +9,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
@@ -112,15 +113,14 @@ public final class SessionNotifications implements Notifications, NotificationHu
     }
   }
 
-  /** Each text once for a channel, as in PostgreSQL. */
   private List<Notification> sent(List<Request> requests) {
-    Set<Notification> sent = new LinkedHashSet<>();
+    List<Notification> sent = new ArrayList<>();
     for (Request request : requests) {
       if (request instanceof Request.Notify(String channel, String payload)) {
         sent.add(new Notification(processId, channel, payload));
       }
     }
-    return List.copyOf(sent);
+    return sent;
   }
 
   private void sendAlone(List<Notification> sent) {

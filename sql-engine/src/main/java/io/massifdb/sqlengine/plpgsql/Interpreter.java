@@ -26,6 +26,10 @@ final class Interpreter {
 
   final Frame frame;
   final Expressions expressions;
+
+  /** Counts the turns of all loops, since short ones may be nested. */
+  int turns;
+
   final Statements statements;
   final Cursors cursors;
   private final Reports reports;

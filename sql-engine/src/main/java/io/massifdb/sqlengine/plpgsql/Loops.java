@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -56,6 +57,7 @@ final class Loops {
   /** Runs the body once; false when the loop ends. */
   private boolean turn() {
     frame.evaluation().checkCancelled();
+    Headroom.requireForEffect(interpreter.turns++);
     turned = true;
     Command.Exit jump = interpreter.lines(loop.body());
     frame.line = line;
