@@ -37,6 +37,21 @@ DROP OWNED BY gc_group;
 TABLE held;
 SELECT has_table_privilege(oid, 't', 'SELECT'), has_any_column_privilege(oid, 't', 'INSERT'), has_schema_privilege(oid, 'public', 'USAGE') FROM pg_roles WHERE rolname = 'gc_y';
 GRANT USAGE (i) ON SCHEMA public TO gc_x;
+-- An owner's own option shows, and a column's privilege is none on the table
+CREATE TABLE own (i int);
+GRANT SELECT ON own TO gc_x WITH GRANT OPTION;
+ALTER TABLE own OWNER TO gc_x;
+GRANT UPDATE ON own TO gc_x WITH GRANT OPTION;
+SELECT relacl::text FROM pg_class WHERE relname = 'own';
+SELECT count(*) FROM information_schema.table_privileges WHERE table_name = 'own';
+REVOKE UPDATE ON own FROM gc_x;
+REVOKE GRANT OPTION FOR SELECT ON own FROM gc_x;
+ALTER TABLE own OWNER TO gc_y;
+SELECT relacl::text FROM pg_class WHERE relname = 'own';
+GRANT SELECT (i) ON own TO gc_x;
+SET ROLE gc_x;
+GRANT SELECT ON own TO gc_group;
+RESET ROLE;
 -- Key words for roles
 CREATE ROLE "current_user";
 GRANT DELETE ON t TO "current_user";

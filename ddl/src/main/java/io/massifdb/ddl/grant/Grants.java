@@ -406,11 +406,14 @@ public final class Grants {
       for (Wanted each : allowed) {
         if (revocable && each.columnId() == 0) {
           Privilege lack = Privilege.revokedFromOwner(each.name());
-          if (!statement.revoke()) {
-            privileges = Privilege.without(privileges, lack, false);
+          privileges =
+              statement.revoke()
+                  ? Privilege.with(privileges, lack)
+                  : Privilege.without(privileges, lack, false);
+          // Ownership covers the privilege. An option is kept only so that a dump shows it.
+          if (!statement.revoke() && !statement.withOption()) {
             continue;
           }
-          privileges = Privilege.with(privileges, lack);
         }
         Privilege privilege =
             new Privilege(

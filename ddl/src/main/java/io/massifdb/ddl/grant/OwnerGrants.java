@@ -64,7 +64,9 @@ public final class OwnerGrants {
         }
         if (grantor == Privilege.PUBLIC && it.columnId() == 0) {
           regained.add(Privilege.revokedFromOwner(it.name()));
-          continue; // ownership covers it
+          if (!it.grantable()) {
+            continue; // ownership covers it
+          }
         }
         grantee = heir.id();
       }

@@ -16,7 +16,7 @@ record GrantOptions(Rights rights) implements GrantAuthority {
       return Permit.ofOwner(wanted);
     }
     // As in PostgreSQL, who holds any privilege gets a warning instead.
-    if (target.held().stream().noneMatch(it -> rights.has(it.roleId()))
+    if (target.held().stream().noneMatch(it -> rights.has(it.roleId()) && concerns(it, wanted))
         && !isCoveredByAllData(target)) {
       throw Rights.denied(target.kind(), target.name());
     }
@@ -33,6 +33,10 @@ record GrantOptions(Rights rights) implements GrantAuthority {
       }
     }
     return best;
+  }
+
+  private static boolean concerns(Privilege held, Set<Wanted> wanted) {
+    return held.columnId() == 0 || Each.any(wanted, it -> it.columnId() == held.columnId());
   }
 
   private boolean isCoveredByAllData(Target target) {

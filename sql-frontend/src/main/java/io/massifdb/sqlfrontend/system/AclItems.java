@@ -6,6 +6,7 @@ import io.massifdb.catalog.privilege.DefaultPrivileges;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -114,43 +115,41 @@ public final class AclItems {
   private static ArrayValue items(
       String kind, Owner owner, List<Privilege> held, int columnId, DatabaseView database) {
     String ownerName = Quoting.identifier(database.roleName(owner));
-    Map<String, String> letters = new LinkedHashMap<>();
-    List<Privilege> wanted =
-        Privilege.grants(held).stream().filter(it -> it.columnId() == columnId).toList();
+    List<Privilege> wanted = Each.filter(Privilege.grants(held), it -> it.columnId() == columnId);
+    record Parties(String grantee, String grantor) {}
+    // For each item, its privileges and whether they may be passed on.
+    Map<Parties, Map<String, Boolean>> options = new LinkedHashMap<>();
+    LETTERS.forEach((letter, upper) -> {
+      String name = upper.toLowerCase(Locale.ROOT);
+      if (OF_OWNERS.getOrDefault(kind, "").indexOf(letter) >= 0 && Privilege.ownerHas(name, held)) {
+        options
+            .computeIfAbsent(new Parties(ownerName, ownerName), _ -> new LinkedHashMap<>())
+            .put(name, false);
+      }
+    });
     for (Privilege privilege : wanted) {
       String grantee = privilege.roleId() == 0 ? "" : role(privilege.roleId(), database);
       String grantor =
           privilege.grantorId() == 0 ? ownerName : role(privilege.grantorId(), database);
-      letters.put(grantee + "=/" + grantor, "");
+      options
+          .computeIfAbsent(new Parties(grantee, grantor), _ -> new LinkedHashMap<>())
+          .merge(privilege.name(), privilege.grantable(), Boolean::logicalOr);
     }
     List<String> items = new ArrayList<>();
-    StringBuilder own = new StringBuilder();
+    options.forEach(
+        (parties, own) -> items.add(item(parties.grantee(), spelled(own), parties.grantor())));
+    return ArrayValue.of(ITEM, items);
+  }
+
+  private static String spelled(Map<String, Boolean> options) {
+    StringBuilder text = new StringBuilder();
     LETTERS.forEach((letter, name) -> {
-      if (OF_OWNERS.getOrDefault(kind, "").indexOf(letter) >= 0
-          && Privilege.ownerHas(name.toLowerCase(Locale.ROOT), held)) {
-        own.append(letter);
+      Boolean option = options.get(name.toLowerCase(Locale.ROOT));
+      if (option != null) {
+        text.append(letter).append(option ? "*" : "");
       }
     });
-    if (!own.isEmpty()) {
-      items.add(item(ownerName, own.toString(), ownerName));
-    }
-    for (String key : letters.keySet()) {
-      int equals = key.lastIndexOf("=/");
-      StringBuilder text = new StringBuilder();
-      LETTERS.forEach((letter, name) -> {
-        for (Privilege privilege : wanted) {
-          String grantee = privilege.roleId() == 0 ? "" : role(privilege.roleId(), database);
-          String grantor =
-              privilege.grantorId() == 0 ? ownerName : role(privilege.grantorId(), database);
-          if ((grantee + "=/" + grantor).equals(key)
-              && privilege.name().equals(name.toLowerCase(Locale.ROOT))) {
-            text.append(letter).append(privilege.grantable() ? "*" : "");
-          }
-        }
-      });
-      items.add(key.substring(0, equals) + "=" + text + "/" + key.substring(equals + 2));
-    }
-    return ArrayValue.of(ITEM, items);
+    return text.toString();
   }
 
   private static String item(String grantee, String letters, String grantor) {

@@ -41,7 +41,10 @@ public final class InformationTablePrivileges extends ListedTable {
             true);
       }
       for (Privilege privilege : Privilege.grants(table.properties().privileges())) {
-        if (privilege.columnId() == 0 && !(rolesOnly && privilege.roleId() == 0)) {
+        boolean listed =
+            privilege.grantorId() == 0
+                && table.owner().isSame(Owner.ofRole(privilege.roleId()), database.catalog());
+        if (!listed && privilege.columnId() == 0 && !(rolesOnly && privilege.roleId() == 0)) {
           add(
               rows,
               database,
