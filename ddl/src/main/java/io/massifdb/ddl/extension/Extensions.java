@@ -88,15 +88,13 @@ public final class Extensions {
                   new SqlException(
                       SqlState.INVALID_SCHEMA_NAME, "no schema has been selected to create in"));
     }
-    return DefaultGrants.forExtension(context)
-        .then(
-            install(
-                new InstalledExtension(
-                    extension,
-                    schemaId(schema, extension, context),
-                    extension.comment(),
-                    active.test(FormatFeature.OWNERS_BY_ID) ? Owners.idOfUser(context) : 0),
-                context));
+    InstalledExtension installed =
+        new InstalledExtension(
+            extension,
+            schemaId(schema, extension, context),
+            extension.comment(),
+            active.test(FormatFeature.OWNERS_BY_ID) ? Owners.idOfUser(context) : 0);
+    return DefaultGrants.forExtension(context).then(install(installed, context));
   }
 
   private static SchemaChange unchanged(String verb, Extension extension, DdlContext context) {
@@ -191,15 +189,13 @@ public final class Extensions {
     if (!mayCreate) {
       throw Rights.denied("schema", move.schema());
     }
-    return DefaultGrants.forExtension(context)
-        .then(
-            install(
-                new InstalledExtension(
-                    found.extension(),
-                    schemaId(move.schema(), found.extension(), context),
-                    found.comment(),
-                    found.ownerId()),
-                context));
+    return install(
+        new InstalledExtension(
+            found.extension(),
+            schemaId(move.schema(), found.extension(), context),
+            found.comment(),
+            found.ownerId()),
+        context);
   }
 
   /// Dumps repeat an extension's own comment, and are restored by any role.
@@ -209,11 +205,9 @@ public final class Extensions {
       return SchemaChange.of(context.catalog());
     }
     requireOwner(name, context);
-    return DefaultGrants.forExtension(context)
-        .then(
-            install(
-                new InstalledExtension(found.extension(), found.schemaId(), text, found.ownerId()),
-                context));
+    return install(
+        new InstalledExtension(found.extension(), found.schemaId(), text, found.ownerId()),
+        context);
   }
 
   private static SchemaChange drop(ExtensionChange.Drop drop, DdlContext context) {
