@@ -3,7 +3,6 @@ package io.massifdb.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.server.embedded.EmbeddedCluster;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -16,26 +15,14 @@ import org.junit.jupiter.api.io.TempDir;
 class SmallHeapTest {
   @Test
   void theStatementsFailAndTheNodeLives(@TempDir Path directory) throws Exception {
-    Path log = directory.resolve("log");
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx192m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+ExitOnOutOfMemoryError",
-                "-Djava.io.tmpdir=" + directory,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Hoarder.class.getName())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor(Duration.ofMinutes(4))).as(Files.readString(log)).isTrue();
-      assertThat(Files.readString(log)).contains("states: [54000, 00000, 53200, 53200, 00000]");
-    } finally {
-      process.destroyForcibly();
-    }
+    ChildJvm child =
+        ChildJvm.run(
+            Hoarder.class,
+            directory,
+            Duration.ofMinutes(4),
+            "-Xmx192m",
+            "-XX:+ExitOnOutOfMemoryError");
+    assertThat(child.output()).contains("states: [54000, 00000, 53200, 53200, 00000]");
   }
 
   static final class Hoarder {

@@ -8,7 +8,6 @@ import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -53,26 +52,9 @@ class VitalThreadTest {
 
   @Test
   void theProcessEndsEvenIfItsHeapStaysFull(@TempDir Path directory) throws Exception {
-    Path log = directory.resolve("log");
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m",
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + directory,
-                "-cp",
-                System.getProperty("java.class.path"),
-                FullHeap.class.getName())
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor(Duration.ofMinutes(2))).as(Files.readString(log)).isTrue();
-      assertThat(process.exitValue()).isEqualTo(1);
-      assertThat(Files.readString(log)).contains("filling the heap", "a node has failed");
-    } finally {
-      process.destroyForcibly();
-    }
+    ChildJvm child = ChildJvm.run(FullHeap.class, directory, Duration.ofMinutes(2), "-Xmx128m");
+    assertThat(child.exitCode()).isEqualTo(1);
+    assertThat(child.output()).contains("filling the heap", "a node has failed");
   }
 
   /** Runs a node and takes all memory, so that the node's own threads die. */
