@@ -147,6 +147,11 @@ final class CrossAllowances {
     if (sql.matches("(CREATE|ALTER|DROP) .*") && isInvalidDdl(first) && isInvalidDdl(second)) {
       return Optional.of("both refuse DDL, with " + states);
     }
+    if (first.message().contains("updated partition constraint for default partition")
+        && second.message().contains("must include all partitioning columns")) {
+      return Optional.of(
+          "both refuse a partition that fits neither a key nor the default partition");
+    }
     if (first.state().equals("42501")
         && second.message().contains("does not have a replica identity")) {
       return Optional.of("both refuse a write that lacks a privilege and a replica identity");
