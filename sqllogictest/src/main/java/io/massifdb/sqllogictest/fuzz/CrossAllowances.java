@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The documented differences that a case may meet. The summary of a run counts each by its name.
 final class CrossAllowances {
-  /// A statement that matches `statement` and fails with this state and these words.
+  /// A statement that matches `statement` and fails with this state and words that match these.
   private record Limit(String name, String statement, String state, String words) {}
 
   private static final List<Limit> LIMITS =
@@ -25,7 +25,12 @@ final class CrossAllowances {
               "an upsert of a row that a policy hides, whatever its WHERE says",
               ".* DO UPDATE .* WHERE .*",
               "42501",
-              "(USING expression)"),
+              "\\(USING expression\\)"),
+          new Limit(
+              "an index that reaches the partition of another owner",
+              "CREATE (UNIQUE )?INDEX .*ON t\\d+ .*",
+              "42501",
+              "must be owner of table t\\d+_p"),
           new Limit(
               "to change a table while its triggers or checks are pending",
               "(ALTER TABLE|DROP FUNCTION) .*",
@@ -105,7 +110,7 @@ final class CrossAllowances {
         .filter(limit ->
             actual instanceof Failure(String state, String message)
                 && state.equals(limit.state())
-                && message.contains(limit.words())
+                && Pattern.compile(limit.words()).matcher(message).find()
                 && sql.matches(limit.statement()))
         .map(Limit::name)
         .findFirst();
