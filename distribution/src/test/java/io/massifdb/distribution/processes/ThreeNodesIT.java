@@ -165,6 +165,15 @@ class ThreeNodesIT {
         .massif("workload", "bank", "--url", url, "--init", "--ranges", "4", "--seconds", "0")
         .succeeded();
     hasBank = true;
+    // How many kills fit into one load depends on how fast a node starts.
+    int kills = 0;
+    while (kills < (BANK_SECONDS < 60 ? 1 : 3)) {
+      kills = killBesideBank(kills);
+    }
+  }
+
+  /** Runs the load once, and returns the number of kills so far. */
+  private static int killBesideBank(int earlierKills) throws Exception {
     List<String> command =
         List.of(
             Program.MASSIF,
@@ -178,7 +187,7 @@ class ThreeNodesIT {
             "" + BANK_SECONDS);
     try (Program load = new Program(directory, Map.of(), command)) {
       long lastKill = System.nanoTime() + Duration.ofSeconds(BANK_SECONDS - 7).toNanos();
-      int kills = 0;
+      int kills = earlierKills;
       while (System.nanoTime() < lastKill) {
         int node = kills++ % 3 + 1;
         // The schedule of the faults: so long with three nodes, so long with two.
@@ -188,9 +197,10 @@ class ThreeNodesIT {
         cluster.start(List.of(node));
       }
       String report = load.await(Duration.ofMinutes(5)).succeeded();
-      assertThat(kills).isGreaterThanOrEqualTo(BANK_SECONDS < 60 ? 1 : 3);
+      assertThat(kills).isGreaterThan(earlierKills);
       assertThat(report.lines()).anyMatch(line -> line.startsWith("bank:"));
       report.lines().filter(line -> line.startsWith("bank:")).forEach(System.out::println);
+      return kills;
     }
   }
 
