@@ -15,6 +15,8 @@ CREATE VIEW sorted AS SELECT 1 AS one FROM parted ORDER BY count(*);
 DELETE FROM sorted;
 CREATE VIEW grouped AS SELECT (SELECT max(parted.i)) AS m FROM parted;
 DELETE FROM grouped;
+CREATE VIEW shadowed AS SELECT (SELECT max(parted.i)) + (SELECT min(i) FROM parted) AS m FROM parted;
+DELETE FROM shadowed;
 CREATE VIEW counted AS SELECT i, j, (SELECT max(i) FROM parted) AS m, (SELECT sum(p.i + parted.i) FROM parted p) AS n FROM parted;
 UPDATE counted SET j = m + n WHERE i = 1 RETURNING j;
 -- USING reads the row as it was

@@ -105,13 +105,30 @@ public record SimpleView(
     }
     // An aggregate in a sub-query groups the view if it reads only the view's own relation.
     String name = nameOf(base);
-    return Trees.any(value, it -> it instanceof FromItem.Table inner && nameOf(inner).equals(name))
-        || !Trees.any(
-            value,
-            it ->
-                it instanceof Expr.Call call
-                    && isAggregate(call, catalog)
-                    && readsOnly(call, name));
+    return !Trees.any(
+        value,
+        it ->
+            it instanceof Expr.Call call
+                && isAggregate(call, catalog)
+                && readsOnly(call, name)
+                && !isShadowed(name, call, value));
+  }
+
+  /// Whether a sub-query around the call has a table of that name itself.
+  @SuppressWarnings("ReferenceEquality") // An equal call may stand in another sub-query.
+  private static boolean isShadowed(String name, Expr.Call call, Expr value) {
+    return Trees.any(
+        value,
+        it ->
+            (it instanceof QueryExpr query ? query.body() : it) instanceof QueryBody.Select select
+                && Each.any(select.from(), item -> hasTable(item, name))
+                && Trees.any(it, part -> part == call));
+  }
+
+  private static boolean hasTable(FromItem item, String name) {
+    return item instanceof FromItem.Join join
+        ? hasTable(join.left(), name) || hasTable(join.right(), name)
+        : item instanceof FromItem.Table table && nameOf(table).equals(name);
   }
 
   private static String nameOf(FromItem.Table table) {
