@@ -16,7 +16,17 @@ import org.jspecify.annotations.Nullable;
 /// How a row of the last statement of an SQL function becomes its result.
 ///
 /// @param whole whether the one column is the result; else the columns are its fields
-record ResultShape(List<SqlType> columns, SqlType result, boolean whole) {
+record ResultShape(List<SqlType> columns, SqlType result, boolean whole, DomainChecks rowChecks) {
+  private ResultShape(List<SqlType> columns, SqlType result, boolean whole) {
+    this(
+        columns,
+        result,
+        whole,
+        result.kind() == TypeKind.RECORD && result.domain() != null
+            ? DomainChecks.of(result)
+            : DomainChecks.NONE);
+  }
+
   /// @throws SqlException 42P13 unless such columns can be assigned to the result
   static ResultShape of(List<SqlType> columns, SqlType result, boolean procedure) {
     if (columns.isEmpty()) {
@@ -90,9 +100,7 @@ record ResultShape(List<SqlType> columns, SqlType result, boolean whole) {
     RowType row = result.row();
     RecordValue converted =
         record == null || row == null ? record : row.convert(record, false, context);
-    if (result.domain() != null) {
-      DomainChecks.of(result).check(converted, context);
-    }
+    rowChecks.check(converted, context);
     return converted;
   }
 }
