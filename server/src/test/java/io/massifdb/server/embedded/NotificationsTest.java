@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -143,5 +144,25 @@ class NotificationsTest {
       }
     }
     return null;
+  }
+
+  @Test
+  void aListenerThatStaysInATransactionIsToldWhatItMissed() throws SQLException {
+    try (Connection sender = CLUSTER.connect(0);
+        Connection listener = CLUSTER.connect(0);
+        Statement commit = listener.createStatement()) {
+      run(listener, "LISTEN flood", "BEGIN", "SELECT 1");
+      // A sender that listens returns only when its node has received what it sent.
+      run(sender, "LISTEN other");
+      for (int batch = 0; batch < 22; batch++) {
+        run(
+            sender,
+            "SELECT pg_notify('flood', rpad(g::text, 7895)) FROM generate_series(1, 400) g");
+      }
+      commit.execute("COMMIT");
+      assertThat((Throwable) commit.getWarnings())
+          .hasMessageStartingWith("412 notifications were dropped");
+      assertThat(heard(listener, 8388).size()).isEqualTo(8388);
+    }
   }
 }

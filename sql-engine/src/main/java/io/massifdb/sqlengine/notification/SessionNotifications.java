@@ -12,9 +12,8 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +30,11 @@ public final class SessionNotifications implements Notifications, NotificationHu
   private final long databaseId;
   private final int processId;
   private final Set<String> channels = new LinkedHashSet<>();
-  private final Queue<Notification> arrived = new ConcurrentLinkedQueue<>();
+  private volatile Inbox arrived = new Inbox();
+
+  /** The channels, and those that a committing transaction is about to add. */
+  private final Set<String> wanted = ConcurrentHashMap.newKeySet();
+
   private volatile Runnable onArrival = () -> {};
 
   public SessionNotifications(
@@ -73,6 +76,11 @@ public final class SessionNotifications implements Notifications, NotificationHu
     if (requests.isEmpty()) {
       return;
     }
+    for (Request request : requests) {
+      if (request instanceof Request.Listen(String channel)) {
+        wanted.add(channel);
+      }
+    }
     if (channels.isEmpty() && requests.stream().anyMatch(Request.Listen.class::isInstance)) {
       hub.add(this);
     }
@@ -88,6 +96,7 @@ public final class SessionNotifications implements Notifications, NotificationHu
       return;
     }
     requests.forEach(this::apply);
+    wanted.retainAll(channels);
     if (channels.isEmpty()) {
       leave();
     }
@@ -157,7 +166,8 @@ public final class SessionNotifications implements Notifications, NotificationHu
 
   private void leave() {
     hub.remove(this);
-    arrived.clear();
+    wanted.clear();
+    arrived = new Inbox();
   }
 
   @Override
@@ -167,12 +177,19 @@ public final class SessionNotifications implements Notifications, NotificationHu
 
   @Override
   public void receive(List<Notification> notifications) {
-    arrived.addAll(notifications);
+    notifications.stream().filter(it -> wanted.contains(it.channel())).forEach(arrived::add);
     onArrival.run();
   }
 
   /** Tells the client what has come on its channels. */
   public void deliver(MessageWriter writer) {
+    long dropped = arrived.takeDropped();
+    if (dropped > 0) {
+      writer.notice(
+          "WARNING",
+          "54000",
+          dropped + " notifications were dropped because this session did not take them in time");
+    }
     for (Notification next = arrived.poll(); next != null; next = arrived.poll()) {
       if (channels.contains(next.channel())) {
         writer.notification(next.processId(), next.channel(), next.payload());
