@@ -56,7 +56,11 @@ public enum FormatFeature {
   /// An index keeps the names of its columns when the table's columns are renamed.
   INDEX_COLUMN_NAMES(8),
   /// Any field of a descriptor with a number from 2000 on.
-  DESCRIPTOR_FIELDS_FROM_2000(8);
+  DESCRIPTOR_FIELDS_FROM_2000(8),
+
+  /// Lock queues alone guard tables and advisory locks, without the fences and key locks that older
+  /// nodes heed.
+  LOCK_QUEUES(9);
 
   private final int version;
 

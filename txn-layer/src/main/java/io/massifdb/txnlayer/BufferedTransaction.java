@@ -99,6 +99,17 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public <T> T withoutValidation(Supplier<T> reads) {
+    boolean before = state.validatesPlainReads;
+    state.validatesPlainReads = false;
+    try {
+      return reads.get();
+    } finally {
+      state.validatesPlainReads = before;
+    }
+  }
+
+  @Override
   public ExportedSnapshot exportSnapshot() {
     Timestamp snapshot = state.snapshot();
     // An export counts as a read that cannot be refreshed.

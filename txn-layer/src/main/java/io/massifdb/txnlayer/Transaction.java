@@ -55,6 +55,11 @@ public interface Transaction {
   void moveSnapshot();
 
   /**
+   * Runs plain reads that the commit does not validate, because no writer can change their outcome.
+   */
+  <T> T withoutValidation(Supplier<T> reads);
+
+  /**
    * What reads see now, without the own writes, for {@link TransactionCoordinator#beginImported}.
    * Except at READ COMMITTED, S then stays: what would have moved it is a conflict.
    */

@@ -99,6 +99,9 @@ final class TransactionState {
   /** Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. */
   boolean hasKeyLocks;
 
+  /** Whether the commit validates the reads that are no guards. */
+  boolean validatesPlainReads;
+
   /** How many keys were locked KEY_SHARED that had no lock of the transaction. */
   private int keyShares;
 
@@ -121,6 +124,7 @@ final class TransactionState {
     this.home = gateway.self();
     this.isolation = isolation;
     this.readOnly = readOnly;
+    this.validatesPlainReads = isolation == IsolationLevel.SERIALIZABLE;
     this.reads = new ReadSpans(gateway.limits().readSpansMax());
   }
 
@@ -304,7 +308,7 @@ final class TransactionState {
   void noteRead(KeySpan span, boolean guard) {
     hasRead = true;
     statementHasRead = true;
-    if (!readOnly && (guard || isolation == IsolationLevel.SERIALIZABLE)) {
+    if (!readOnly && (guard || validatesPlainReads)) {
       reads.add(span, snapshot());
     }
   }
@@ -315,7 +319,7 @@ final class TransactionState {
     if (part == null
         || value == null
         || readOnly
-        || isolation != IsolationLevel.SERIALIZABLE
+        || !validatesPlainReads
         || writeThrough.hasBegun()
         || !partialReads.add(new PartialReads.Read(key, value, part, snapshot()))) {
       noteRead(KeySpan.of(key), false);
