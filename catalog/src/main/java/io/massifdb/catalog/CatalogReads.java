@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /// The read set of a transaction's DDL: the names that it resolved or found free, and the objects
 /// that it found by them. [CatalogSnapshot#recording] fills it. Thread-safe.
@@ -16,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class CatalogReads {
   private final Set<LookupKey> names = ConcurrentHashMap.newKeySet();
   private final Set<Long> objects = ConcurrentHashMap.newKeySet();
+  private final Set<Long> recent = ConcurrentHashMap.newKeySet();
 
   void addName(LookupKey name) {
     names.add(name);
@@ -23,6 +25,19 @@ public final class CatalogReads {
 
   void addObject(long id) {
     objects.add(id);
+    recent.add(id);
+  }
+
+  /// The ids of the objects that were looked up since the last call.
+  public SortedSet<Long> takeRecent() {
+    SortedSet<Long> taken = new TreeSet<>(recent);
+    recent.clear();
+    return taken;
+  }
+
+  /// Gives each name, with the id of the object within which it is unique.
+  public void forEachName(BiConsumer<Long, String> action) {
+    new TreeSet<>(names).forEach(it -> action.accept(it.scope(), it.name()));
   }
 
   /// A write relies on the object that it replaces, on the names that it takes being free, on what
@@ -57,9 +72,15 @@ public final class CatalogReads {
 
   /// Whether a lookup would have had another answer after this change.
   public boolean areInvalidatedBy(DescriptorChange change) {
-    if (objects.contains(change.id())) {
-      return true;
-    }
+    return objects.contains(change.id()) || concernsName(change);
+  }
+
+  /// Whether the change drops one of the objects, or takes or frees one of the names.
+  public boolean areBrokenBy(DescriptorChange change) {
+    return (change.after() == null && objects.contains(change.id())) || concernsName(change);
+  }
+
+  private boolean concernsName(DescriptorChange change) {
     Set<LookupKey> before = LookupKey.of(change.before());
     Set<LookupKey> after = LookupKey.of(change.after());
     return before.stream().anyMatch(key -> !after.contains(key) && names.contains(key))

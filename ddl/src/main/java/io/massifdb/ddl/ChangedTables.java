@@ -59,4 +59,10 @@ public final class ChangedTables {
         && old.name().equals(table.name())
         && old.schemaId() == table.schemaId();
   }
+
+  /** Whether the two versions have their rows in the same place and form. */
+  public static boolean hasSameRows(TableDescriptor old, TableDescriptor table) {
+    return old.primary().id() == table.primary().id()
+        && old.publicColumns().equals(table.publicColumns());
+  }
 }

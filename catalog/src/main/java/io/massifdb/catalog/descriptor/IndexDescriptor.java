@@ -305,4 +305,15 @@ public record IndexDescriptor(
           originalColumnNames);
     }
   }
+
+  /// An index with the same entries that backs no constraint.
+  public IndexDescriptor asCopy(long newOid, String newName) {
+    return edit(copy -> {
+      copy.oid = newOid;
+      copy.name = newName;
+      copy.constraint = false;
+      copy.primaryKey = false;
+      copy.timing = ForeignKey.Timing.NOT_DEFERRABLE;
+    });
+  }
 }

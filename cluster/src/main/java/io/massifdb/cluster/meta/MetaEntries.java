@@ -11,11 +11,13 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Unversioned entries of the system area: read, list, compare-and-set. Failures are SQL errors. */
 public final class MetaEntries {
   private static final Duration BUDGET = Duration.ofSeconds(10);
+  private static final int PAGE = 2_000;
 
   private final KvSender sender;
 
@@ -101,5 +103,20 @@ public final class MetaEntries {
   private static SqlException unavailable(Answer answer) {
     return new SqlException(
         SqlState.CANNOT_CONNECT_NOW, "the system range cannot be reached: " + answer);
+  }
+
+  /** Reads a span of any size in pages, which are no snapshot together. */
+  public void forEach(KeySpan span, Consumer<KeyValue> action) {
+    for (KeySpan rest = span; ; ) {
+      Answer answer = sender.send(new Request.MetaScan(rest, false, PAGE), BUDGET);
+      if (!(answer instanceof Answer.Pairs page)) {
+        throw unavailable(answer);
+      }
+      page.pairs().forEach(action);
+      if (page.resume() == null && page.pairs().size() < PAGE) {
+        return;
+      }
+      rest = new KeySpan(KeySpan.of(page.pairs().getLast().key()).end(), span.end());
+    }
   }
 }

@@ -55,9 +55,7 @@ public final class Reindexing {
         noticeSystem();
       }
     }
-    if (statement.concurrently() && !change.newIndexes().isEmpty()) {
-      notice("REINDEX CONCURRENTLY blocks other users of the table, as REINDEX does");
-    }
+
     return change;
   }
 

@@ -50,7 +50,7 @@ public final class CatalogLease implements AutoCloseable {
     return Timestamp.min(granted, cap);
   }
 
-  NodeLease node() {
+  public NodeLease node() {
     return node;
   }
 

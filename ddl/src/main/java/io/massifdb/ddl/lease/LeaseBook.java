@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * awaitIdle whoever changes tables waits here for the transactions that touched them before
  * </pre>
  *
- * <p>Thread-safe.
+ * <p>Transactions touch tables only until format version 9 is active, for the sake of older nodes.
+ * From then on locks alone keep them apart. Thread-safe.
  */
 public final class LeaseBook {
   private final Clock clock;
@@ -39,9 +40,8 @@ public final class LeaseBook {
   private final Set<CatalogLease> open = new HashSet<>();
   private final Set<CatalogLease> abandoned = new HashSet<>();
   private final Map<Long, Fence> fences = new HashMap<>();
-  private CatalogSnapshot current = CatalogSnapshot.empty();
-  private NodeLease node = new NodeLease(Timestamp.ZERO);
-  private long usableUntilNanos;
+  private volatile CatalogSnapshot current = CatalogSnapshot.empty();
+  private NodeLease node;
 
   /** Completed, and replaced, when a lease or a fence goes. */
   private CompletableFuture<Void> changed = new CompletableFuture<>();
@@ -56,18 +56,13 @@ public final class LeaseBook {
 
   public LeaseBook(Clock clock) {
     this.clock = clock;
-    this.usableUntilNanos = clock.monotonicNanos();
+    this.node = new NodeLease(Timestamp.ZERO, clock.monotonicNanos());
   }
 
   // ---- the catalog
 
   public CatalogSnapshot current() {
-    lock.lock();
-    try {
-      return current;
-    } finally {
-      lock.unlock();
-    }
+    return current;
   }
 
   /**
@@ -116,7 +111,7 @@ public final class LeaseBook {
   }
 
   private boolean isUsable() {
-    return clock.monotonicNanos() - usableUntilNanos < 0;
+    return node.isUsable(clock.monotonicNanos());
   }
 
   /**
@@ -126,11 +121,11 @@ public final class LeaseBook {
     lock.lock();
     try {
       if (unbroken) {
-        node.extendTo(until);
+        node.extendTo(until, untilNanos);
       } else {
-        node = new NodeLease(until);
+        node.end();
+        node = new NodeLease(until, untilNanos);
       }
-      usableUntilNanos = untilNanos;
     } finally {
       lock.unlock();
     }

@@ -8,8 +8,11 @@ import io.massifdb.kvapi.Timestamp;
  */
 public final class NodeLease {
   private volatile Timestamp expiry;
+  private volatile long usableUntilNanos;
+  private volatile boolean ended;
 
-  NodeLease(Timestamp expiry) {
+  public NodeLease(Timestamp expiry, long usableUntilNanos) {
+    this.usableUntilNanos = usableUntilNanos;
     this.expiry = expiry;
   }
 
@@ -17,7 +20,28 @@ public final class NodeLease {
     return expiry;
   }
 
-  void extendTo(Timestamp until) {
+  /** Whether the oracle has passed its end, and another lease has taken its place. */
+  public boolean hasEnded() {
+    return ended;
+  }
+
+  /** Whether it has some time left by the node's own clock. */
+  public boolean isUsable(long monotonicNanos) {
+    return !ended && monotonicNanos - usableUntilNanos < 0;
+  }
+
+  public void requireUsable(long monotonicNanos) {
+    if (!isUsable(monotonicNanos)) {
+      throw new StaleCatalogException("the catalog lease of the node ended meanwhile");
+    }
+  }
+
+  public void end() {
+    ended = true;
+  }
+
+  void extendTo(Timestamp until, long untilNanos) {
+    usableUntilNanos = untilNanos;
     expiry = Timestamp.max(expiry, until);
   }
 }

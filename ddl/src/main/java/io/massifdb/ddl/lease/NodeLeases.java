@@ -16,15 +16,19 @@ import java.util.TreeMap;
 public final class NodeLeases {
   private final MetaEntries entries;
 
-  /** One node's entry: 8 bytes version, 8 bytes end. */
-  public record Entry(long version, Timestamp expiry) {
+  /**
+   * One node's entry: 8 bytes version, 8 bytes end and, if it speaks format version 9, a byte 1.
+   */
+  public record Entry(long version, Timestamp expiry, boolean knowsLockQueues) {
     byte[] encode() {
-      return ByteBuffer.allocate(16).putLong(version).putLong(expiry.value()).array();
+      ByteBuffer buffer =
+          ByteBuffer.allocate(knowsLockQueues ? 17 : 16).putLong(version).putLong(expiry.value());
+      return (knowsLockQueues ? buffer.put((byte) 1) : buffer).array();
     }
 
     static Entry decode(byte[] bytes) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes);
-      return new Entry(buffer.getLong(), new Timestamp(buffer.getLong()));
+      return new Entry(buffer.getLong(), new Timestamp(buffer.getLong()), buffer.hasRemaining());
     }
 
     public boolean isAlive(Timestamp now) {

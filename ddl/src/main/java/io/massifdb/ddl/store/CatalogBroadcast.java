@@ -2,9 +2,11 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.LeaseBook;
 import io.massifdb.ddl.lease.LeaseBook.Fence;
 import io.massifdb.ddl.lease.NodeLeases;
+import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
@@ -25,7 +27,7 @@ final class CatalogBroadcast {
   private final NodeId self;
   private final TransactionCoordinator transactions;
   private final NodeLeases leases;
-  private final CatalogStore.CatalogPeers peers;
+  private final CatalogPeers peers;
   private final Waits waits;
   private final LeaseBook book;
   private final CatalogCache cache;
@@ -35,7 +37,7 @@ final class CatalogBroadcast {
       NodeId self,
       TransactionCoordinator transactions,
       MetaEntries entries,
-      CatalogStore.CatalogPeers peers,
+      CatalogPeers peers,
       Clock clock,
       LeaseBook book,
       CatalogCache cache,

@@ -2,6 +2,7 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -15,7 +16,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Keeps the node's copy of the catalog up to date: from commits that are announced, else from the
  * {@link CatalogLog}, else by reading every descriptor. Thread-safe.
  */
-final class CatalogCache {
+final class CatalogCache implements LockServices.Catalog {
   private final TransactionCoordinator transactions;
   private final LeaseBook book;
   private final CommittedReads reads = new CommittedReads();
@@ -27,6 +28,11 @@ final class CatalogCache {
   CatalogCache(TransactionCoordinator transactions, LeaseBook book) {
     this.transactions = transactions;
     this.book = book;
+  }
+
+  @Override
+  public long version() {
+    return book.current().version();
   }
 
   /** Covers every version that is installed. */
@@ -67,13 +73,15 @@ final class CatalogCache {
   }
 
   /** The node's catalog, after catching up if it is older than a committed version. */
-  CatalogSnapshot atLeast(long version) {
+  @Override
+  public CatalogSnapshot atLeast(long version) {
     CatalogSnapshot catalog = book.current();
     return catalog.version() >= version ? catalog : loadNewest();
   }
 
   /** Includes every commit that ended before the call. */
-  CatalogSnapshot loadNewest() {
+  @Override
+  public CatalogSnapshot loadNewest() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
       long version = CatalogReader.version(reader);

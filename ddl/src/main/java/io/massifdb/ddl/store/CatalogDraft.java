@@ -9,12 +9,15 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>read a relation that it changes, or a database, schema or role that it drops or renames.
  * </ul>
  *
+ * <p>Where locks guard what it has read, others may change that in harmless ways. Then it is only
+ * checked against the commits that take no locks, such as that of a restore.
+ *
  * <p>Confined to the session's thread.
  */
 public final class CatalogDraft {
@@ -37,6 +43,7 @@ public final class CatalogDraft {
   private final Map<Long, Descriptor> dependedOn = new HashMap<>();
 
   private CatalogSnapshot base;
+  private boolean guardedByLocks;
 
   /** Null while nothing is changed. */
   private @Nullable CatalogSnapshot changed;
@@ -71,6 +78,16 @@ public final class CatalogDraft {
       recording = catalog().recording(reads);
     }
     return recording;
+  }
+
+  /** Whether each of its statements ran on the newest catalog, with its locks in hand. */
+  public void setGuardedByLocks(boolean guarded) {
+    guardedByLocks = guarded;
+  }
+
+  /** The objects that its statements have looked up since the last call. */
+  public Set<Long> takeRecentReads() {
+    return reads.takeRecent();
   }
 
   Set<Long> objectsRead() {
@@ -115,14 +132,42 @@ public final class CatalogDraft {
     if (newer.version() == base.version()) {
       return Optional.empty();
     }
+    if (!guardedByLocks) {
+      return conflictWith(newer, reads::areInvalidatedBy, _ -> true);
+    }
+    CatalogReads writes = new CatalogReads();
+    Map<Long, DescriptorChange> own = new HashMap<>();
+    for (DescriptorChange change : catalog().changesSince(base)) {
+      writes.addWrite(change);
+      own.put(change.id(), change);
+    }
+    return conflictWith(
+        newer,
+        change -> own.containsKey(change.id()) || writes.areBrokenBy(change),
+        id -> breaksDependents(own.get(id)));
+  }
+
+  private static boolean breaksDependents(@Nullable DescriptorChange change) {
+    return change != null
+        && (change.after() == null
+            || (change.before() instanceof TableDescriptor old
+                && change.after() instanceof TableDescriptor table
+                && !old.visibleColumns().equals(table.visibleColumns())));
+  }
+
+  private Optional<StaleCatalogException> conflictWith(
+      CatalogSnapshot newer,
+      Predicate<DescriptorChange> invalidates,
+      LongPredicate needsDependents) {
     for (DescriptorChange change : newer.changesSince(base)) {
-      if (reads.areInvalidatedBy(change)) {
+      if (invalidates.test(change)) {
         String verb =
             change.before() == null ? "created" : change.after() == null ? "dropped" : "changed";
         return Optional.of(conflict(change.descriptor(), "was " + verb + " by"));
       }
     }
     return dependedOn.values().stream()
+        .filter(object -> needsDependents.test(object.id()))
         .filter(object -> committedReads.mayHaveReadAfter(object.id(), base.version()))
         .findFirst()
         .map(object -> conflict(object, "was used by DDL of"));

@@ -24,7 +24,7 @@ import java.nio.ByteBuffer;
  * Unversioned (system area): {@code 70} + node: descriptor leases, {@code 71} row id blocks, {@code
  * 72} + sequence id: last value of a sequence, {@code 74} + table id: fences ({@link
  * FenceEntries}), {@code 75} blocks of ids, {@code 76} + id: jobs ({@link SchemaJob}), {@code 7A} +
- * table id + index id: {@link PendingLoads}.
+ * table id + index id: {@link PendingLoads}, {@code 7B} + lock: its queue.
  */
 public final class CatalogKeys {
   public static final Key VERSION = Key.of(0x03, 0x01);
@@ -43,6 +43,7 @@ public final class CatalogKeys {
   public static final Key FENCES = Key.of(0x01, 0x74);
   public static final Key JOBS = Key.of(0x01, 0x76);
   public static final Key LOADS = Key.of(0x01, 0x7A);
+  public static final Key LOCKS = Key.of(0x01, 0x7B);
   public static final Key LAST_ID = Key.of(0x01, 0x75);
 
   private CatalogKeys() {}

@@ -5,9 +5,13 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.job.SchemaJobs;
 import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.LeaseBook;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.lease.Waits;
+import io.massifdb.ddl.lock.LockManager;
+import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.FormatFeature;
@@ -17,6 +21,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.KvSender;
+import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.NewestValue;
@@ -46,22 +51,13 @@ import java.util.function.UnaryOperator;
  * not at all. A lease is prolonged for running transactions too if it was written anew while it had
  * not ended yet, by the oracle's clock: who has seen it end has then seen the new entry first.
  *
- * <p><b>Acknowledged</b> is a change when every node uses the new version for what begins, and no
- * transaction under an older one has the changed tables in use. Nodes answer that themselves, from
- * memory; transactions in the way have one more lease period. A dead node's lease ends by itself.
- * Who begins to use a table of which the newest version says something else than its own is refused
- * ({@link StaleCatalogException}) and tries again.
+ * <p><b>Locks.</b> DDL keeps the users of what it changes away by the locks of {@link LockManager}.
+ * A change is acknowledged, and its locks are released, when every node has the new version. A dead
+ * node's lease ends by itself.
  *
- * <p><b>Fences.</b> Where rows written under the new version would mean something else under the
- * old one (columns, constraints, the place of the rows), the two must not be in use side by side.
- * Such a change fences its tables before it commits: on all nodes nobody begins to use them, and
- * whoever does already has ended. The fence stands in the system range with a deadline below which
- * the change commits or not at all ({@link TableFence}).
- *
- * <pre>
- * fence written -> nodes asked: nobody uses the tables -> commit -> fence removed
- *   -> nodes asked: new version, fence lifted -> acknowledged
- * </pre>
+ * <p><b>Fences.</b> Nodes before format version 9 know no such locks. While {@link #needsFences},
+ * transactions also {@link #touch} the tables that they use and {@link #fence} those that they lock
+ * in a strong mode, and a transaction in the way of a change has one more lease period.
  *
  * <p>Thread-safe.
  */
@@ -79,14 +75,9 @@ public final class CatalogStore implements AutoCloseable {
   private final LeaseRenewal renewal;
   private final CatalogBroadcast broadcast;
   private final TableFences fences;
+  private final LockManager locks;
   private final NumberBlocks ids;
   private final SchemaJobs jobs;
-
-  /** The way to {@link #serve} of another node. */
-  @FunctionalInterface
-  public interface CatalogPeers {
-    CompletableFuture<byte[]> ask(NodeId node, byte[] message, Duration timeout);
-  }
 
   /**
    * @param leaseLength how long a dead node holds a schema change up, at most; the same on all
@@ -101,6 +92,7 @@ public final class CatalogStore implements AutoCloseable {
       Clock clock,
       Scheduler scheduler,
       CatalogPeers peers,
+      WaitsForSink deadlocks,
       Supplier<ClusterVersion> formats) {
     this.entries = new MetaEntries(sender);
     this.scheduler = scheduler;
@@ -108,8 +100,13 @@ public final class CatalogStore implements AutoCloseable {
     this.formats = formats;
     this.book = new LeaseBook(clock);
     this.cache = new CatalogCache(transactions, book);
+    this.locks =
+        new LockManager(
+            new LockServices(
+                self, sender, transactions::now, waits, scheduler, peers, deadlocks, cache));
     this.renewal =
-        new LeaseRenewal(self, transactions, entries, leaseLength, clock, scheduler, book, cache);
+        new LeaseRenewal(
+            self, transactions, entries, leaseLength, clock, scheduler, book, cache, locks);
     this.broadcast =
         new CatalogBroadcast(self, transactions, entries, peers, clock, book, cache, renewal);
     this.fences =
@@ -127,10 +124,28 @@ public final class CatalogStore implements AutoCloseable {
   @Override
   public void close() {
     renewal.close();
+    locks.close();
   }
 
   public MetaEntries entries() {
     return entries;
+  }
+
+  public LockManager locks() {
+    return locks;
+  }
+
+  /** Whether a node may run that heeds fences and knows no lock queues. */
+  public boolean needsFences() {
+    return !formats.get().isActive(FormatFeature.LOCK_QUEUES);
+  }
+
+  /** Renews the node's lease if it is about to end, and fails if the transaction's has ended. */
+  public void requireUsable(CatalogLease lease) {
+    if (!lease.node().isUsable(waits.clock().monotonicNanos())) {
+      renewal.awaitRefresh(Work::checkpoint);
+      lease.node().requireUsable(waits.clock().monotonicNanos());
+    }
   }
 
   public SchemaJobs jobs() {
@@ -340,6 +355,6 @@ public final class CatalogStore implements AutoCloseable {
 
   /** What another node's {@link CatalogPeers} brings here. Blocks. */
   public byte[] serve(byte[] bytes) {
-    return broadcast.serve(bytes);
+    return LockManager.isCall(bytes) ? locks.serve(bytes) : broadcast.serve(bytes);
   }
 }

@@ -7,6 +7,8 @@ import io.massifdb.ddl.lease.LeaseBook;
 import io.massifdb.ddl.lease.LeaseBook.Fence;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.SharedRefresh;
+import io.massifdb.ddl.lease.Waits;
+import io.massifdb.ddl.lock.LockManager;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
@@ -36,6 +38,7 @@ final class LeaseRenewal {
   private final Waits waits;
   private final LeaseBook book;
   private final CatalogCache cache;
+  private final LockManager locks;
   private final SharedRefresh sharedRefresh;
 
   /** Held by whoever changes this node's lease entry. */
@@ -57,7 +60,9 @@ final class LeaseRenewal {
       Clock clock,
       Scheduler scheduler,
       LeaseBook book,
-      CatalogCache cache) {
+      CatalogCache cache,
+      LockManager locks) {
+    this.locks = locks;
     this.self = self;
     this.transactions = transactions;
     this.leases = new NodeLeases(entries);
@@ -110,17 +115,24 @@ final class LeaseRenewal {
   void refresh() {
     renewal.lock();
     try {
+      if (!locks.isStarted()) {
+        NodeLeases.Entry earlier = leases.all().get(self);
+        locks.start(transactions.now(), earlier == null ? Timestamp.ZERO : earlier.expiry());
+      }
       Timestamp end = book.node().expiry();
       long started = clock.monotonicNanos();
       Timestamp until = later(transactions.now());
-      leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until));
+      leases.write(self, new NodeLeases.Entry(book.oldestInUse(), until, true));
       Timestamp written = transactions.now();
       boolean unbroken = written.isBefore(end);
       if (!unbroken) {
+        locks.rejoin();
         fences.all().forEach((table, entry) -> book.fence(table, new Fence(entry.nonce(), null)));
       }
       if (cache.loadNewest().version() > 0) {
-        book.renewed(until, started + leaseLength.toNanos() * 9 / 10, unbroken);
+        long usableUntil = started + leaseLength.toNanos() * 9 / 10;
+        book.renewed(until, usableUntil, unbroken);
+        locks.renewed(written, usableUntil, unbroken);
         lastPresent = withoutRecentJumps(written);
         book.forgetEnded(written);
       }

@@ -8,6 +8,7 @@ import io.massifdb.ddl.lease.LeaseBook;
 import io.massifdb.ddl.lease.LeaseBook.Fence;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.lease.Waits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
@@ -26,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises, prolongs and removes this node's fences, and waits outside those of others. Thread-safe.
+ * Raises, prolongs and removes this node's fences, and waits outside those of others. Only a
+ * cluster that may have nodes before format version 9 uses fences. Thread-safe.
  */
 final class TableFences {
   private static final Logger LOG = LoggerFactory.getLogger(TableFences.class);

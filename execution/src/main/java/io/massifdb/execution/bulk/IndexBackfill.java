@@ -1,6 +1,5 @@
 package io.massifdb.execution.bulk;
 
-import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
@@ -42,19 +41,6 @@ public final class IndexBackfill {
       context.checkCancelled();
     }
     return rows;
-  }
-
-  /// Whether the table has any row, so that its new indexes have entries to be written.
-  public static boolean hasRows(DataAccess data, TableDescriptor table) {
-    KeySpan rows = TableLayout.of(table, "").primary().span();
-    try (DataAccess.Chunks chunks = data.scan(KeySpans.of(rows), false, null, 1, Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
-        if (!chunk.pairs().isEmpty()) {
-          return true;
-        }
-      }
-      return false;
-    }
   }
 
   /// One step: at least one row, about [#STEP_ROWS] at most.

@@ -1,6 +1,7 @@
 package io.massifdb.server.embedded;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;
 import io.massifdb.server.seam.DeepStackScheduler;
@@ -59,7 +60,8 @@ final class WarmUp {
                 PlannerSettings.DEFAULT,
                 null,
                 null,
-                Variables.NONE);
+                Variables.NONE,
+                new CatalogDependencies());
   }
 
   private static void loadLibraries() {

@@ -233,6 +233,7 @@ public final class Node implements ClusterService, AutoCloseable {
             settings.transactions());
     own.useKeyLocksWhen(() -> clusterSettings.isActive(FormatFeature.KEY_LOCKS));
     this.transactions = own;
+    DeadlockClient deadlocks = new DeadlockClient(transport, seams.clock(), ranges, deadlockServer);
     this.catalog =
         new CatalogStore(
             self.id(),
@@ -242,6 +243,7 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.clock(),
             seams.scheduler(),
             this::askCatalog,
+            deadlocks,
             this::version);
     this.registry =
         new NodeRegistry(
@@ -271,7 +273,7 @@ public final class Node implements ClusterService, AutoCloseable {
                 sender,
                 nodes,
                 oracle,
-                new DeadlockClient(transport, seams.clock(), ranges, deadlockServer),
+                deadlocks,
                 new WatchedGateways(liveTransactions.statusSource(transport, seams.clock()), peers),
                 new ScanProgramEvaluator(),
                 snapshots,

@@ -211,6 +211,7 @@ class CatalogStoreTest {
             services.clock(),
             new VirtualThreadScheduler(),
             (_, _, _) -> new CompletableFuture<>(),
+            _ -> Set.of(),
             () -> old);
     Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
     assertThatThrownBy(() -> mixed.draft(CatalogSnapshot.empty()))

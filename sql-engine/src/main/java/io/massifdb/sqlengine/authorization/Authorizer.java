@@ -11,6 +11,7 @@ import io.massifdb.ddl.GrantAuthority;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -234,5 +235,17 @@ public final class Authorizer {
           new Requires(role -> role.roles().memberOf(grant.roles()));
       case Statement.Owned owned -> new Requires(role -> role.roles().owned(owned));
     };
+  }
+
+  public static void checkLock(Rights rights, Statement.LockTable lock, TableDescriptor table) {
+    List<String> anyOf =
+        switch (lock.mode()) {
+          case "access share" -> List.of("select");
+          case "row exclusive" -> List.of("insert", "update", "delete", "truncate");
+          default -> List.of("update", "delete", "truncate");
+        };
+    if (anyOf.stream().noneMatch(privilege -> rights.may(privilege, table))) {
+      throw Rights.denied(table.kindName(), table.name());
+    }
   }
 }

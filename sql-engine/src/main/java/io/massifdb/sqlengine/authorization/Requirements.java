@@ -59,16 +59,9 @@ final class Requirements {
   // ---- rows
 
   void lock(Statement.LockTable lock) {
-    List<String> anyOf =
-        switch (lock.mode()) {
-          case "access share" -> List.of("select");
-          case "row exclusive" -> List.of("insert", "update", "delete", "truncate");
-          default -> List.of("update", "delete", "truncate");
-        };
     for (SqlIdentifier name : lock.tables()) {
-      if (context.findRelation(name).orElse(null) instanceof TableDescriptor table
-          && anyOf.stream().noneMatch(privilege -> rights.may(privilege, table))) {
-        throw Rights.denied(table.kindName(), table.name());
+      if (context.findRelation(name).orElse(null) instanceof TableDescriptor table) {
+        Authorizer.checkLock(rights, lock, table);
       }
     }
   }

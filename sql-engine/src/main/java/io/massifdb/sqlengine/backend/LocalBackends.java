@@ -90,7 +90,7 @@ public final class LocalBackends {
   }
 
   /** Ends a session; what is done once it has ended, null when there is no such session. */
-  @Nullable CompletableFuture<Void> terminate(int processId) {
+  public @Nullable CompletableFuture<Void> terminate(int processId) {
     Entry entry = entries.get(processId);
     if (entry == null) {
       return null;

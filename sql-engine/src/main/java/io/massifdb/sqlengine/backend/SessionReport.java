@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.backend;
 
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockReport;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
@@ -16,7 +18,23 @@ import org.jspecify.annotations.Nullable;
  * @param details null if the node does not tell
  */
 public record SessionReport(
-    SessionActivity activity, @Nullable Details details, Holding holding, Waiting waiting) {
+    SessionActivity activity,
+    @Nullable Details details,
+    Holding holding,
+    Waiting waiting,
+    Queued queued) {
+  /** So many advisory locks of a session are listed. */
+  public static final int ADVISORY_MAX = 10_000;
+
+  /**
+   * What nodes before format version 9 do not tell.
+   *
+   * @param advisoryStatement the last that took an advisory lock
+   */
+  public record Queued(LockReport locks, String advisoryStatement, boolean mayMeetFences) {
+    static final Queued NONE = new Queued(LockReport.NONE, "", true);
+  }
+
   /**
    * @param changedMicros when the state changed, since 1970
    * @param transactions how many the session has begun
@@ -36,10 +54,10 @@ public record SessionReport(
       List<TableLock> tables) {}
 
   /**
-   * @param catalogVersion under which the transaction began to use the table
+   * @param catalogVersion under which the transaction began to use the table; only older nodes tell
    * @param statement the first that used it in this mode
    */
-  public record TableLock(long table, TableMode mode, long catalogVersion, String statement) {}
+  public record TableLock(long table, LockMode mode, long catalogVersion, String statement) {}
 
   /**
    * @param tableMode in which it wants the tables
@@ -47,7 +65,7 @@ public record SessionReport(
   public record Waiting(
       @Nullable WaitEvent event,
       @Nullable TableWait tables,
-      TableMode tableMode,
+      LockMode tableMode,
       WaitAccount.@Nullable LongWait row) {}
 
   /** Of a session of which no more is known. */
@@ -56,7 +74,8 @@ public record SessionReport(
         activity,
         null,
         new Holding(null, false, List.of(), List.of()),
-        new Waiting(null, null, TableMode.ACCESS_SHARE, null));
+        new Waiting(null, null, LockMode.ACCESS_SHARE, null),
+        Queued.NONE);
   }
 
   public int pid() {

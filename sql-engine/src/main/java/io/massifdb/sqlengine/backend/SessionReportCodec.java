@@ -1,5 +1,9 @@
 package io.massifdb.sqlengine.backend;
 
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockReport;
+import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
@@ -41,8 +45,54 @@ public final class SessionReportCodec {
         new SessionReport.Waiting(
             in.readBoolean() ? WaitEvent.valueOf(in.readUTF()) : null,
             in.readBoolean() ? readTableWait(in) : null,
-            TableMode.valueOf(in.readUTF()),
-            in.readBoolean() ? readLongWait(in) : null));
+            LockMode.valueOf(in.readUTF()),
+            in.readBoolean() ? readLongWait(in) : null),
+        SessionReport.Queued.NONE);
+  }
+
+  /** This part follows all that older nodes read. */
+  public static void writeQueued(SessionReport report, DataOutputStream out) throws IOException {
+    Wire.writeList(report.queued().locks().held(), out, SessionReportCodec::writeRequest);
+    Wire.writeNullable(
+        report.queued().locks().waiting(),
+        out,
+        (wait, _) -> {
+          writeRequest(wait.request(), out);
+          out.writeLong(wait.sinceMillis());
+          out.writeBoolean(wait.forOlderUsers());
+          Wire.writeList(wait.others(), out, (pid, _) -> out.writeInt(pid));
+        });
+    out.writeUTF(report.queued().advisoryStatement());
+    out.writeBoolean(report.queued().mayMeetFences());
+  }
+
+  public static SessionReport withQueued(SessionReport report, DataInputStream in)
+      throws IOException {
+    LockReport locks =
+        new LockReport(
+            Wire.readList(in, SessionReportCodec::readRequest),
+            in.readBoolean()
+                ? new LockReport.Wait(
+                    readRequest(in),
+                    in.readLong(),
+                    in.readBoolean(),
+                    Wire.readList(in, DataInputStream::readInt))
+                : null);
+    return new SessionReport(
+        report.activity(),
+        report.details(),
+        report.holding(),
+        report.waiting(),
+        new SessionReport.Queued(locks, in.readUTF(), in.readBoolean()));
+  }
+
+  private static void writeRequest(LockRequest request, DataOutputStream out) throws IOException {
+    Wire.writeKey(request.name().key(), out);
+    out.writeUTF(request.mode().name());
+  }
+
+  private static LockRequest readRequest(DataInputStream in) throws IOException {
+    return LockName.of(Wire.readKey(in)).in(LockMode.valueOf(in.readUTF()));
   }
 
   private static void writeDetails(SessionReport.Details details, DataOutputStream out)
@@ -65,14 +115,15 @@ public final class SessionReportCodec {
   private static void writeTableLock(SessionReport.TableLock lock, DataOutputStream out)
       throws IOException {
     out.writeLong(lock.table());
-    out.writeUTF(lock.mode().name());
+    // Older nodes know one strong mode; the true one is in the queued part.
+    out.writeUTF((lock.mode().isStrong() ? LockMode.ACCESS_EXCLUSIVE : lock.mode()).name());
     out.writeLong(lock.catalogVersion());
     out.writeUTF(lock.statement());
   }
 
   private static SessionReport.TableLock readTableLock(DataInputStream in) throws IOException {
     return new SessionReport.TableLock(
-        in.readLong(), TableMode.valueOf(in.readUTF()), in.readLong(), in.readUTF());
+        in.readLong(), LockMode.valueOf(in.readUTF()), in.readLong(), in.readUTF());
   }
 
   private static void writeTableWait(TableWait wait, DataOutputStream out) throws IOException {

@@ -1,8 +1,15 @@
 package io.massifdb.sqlengine.backend;
 
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.lock.LockReport;
+import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.contention.RecentTransactions;
 import io.massifdb.sqlengine.contention.TransactionTracker;
 import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
@@ -13,9 +20,13 @@ import io.massifdb.txnlayer.TransactionWatcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What others can learn of a session's transaction: the tables that it uses, and the transactions
@@ -36,7 +47,10 @@ public final class ShownTransaction {
   private final Map<Long, String> changed = new TreeMap<>();
 
   private final UsedTables tables = new UsedTables();
-  private volatile TableMode.ByTable wanted = TableMode.ByTable.READING;
+  private @Nullable LockRequest wanted;
+  private volatile BooleanSupplier mayMeetFences = () -> false;
+  private volatile String advisoryStatement = "";
+  private volatile Supplier<LockReport> lockReports = () -> LockReport.NONE;
 
   public ShownTransaction(RecentTransactions recent, int pid, String user, ShownActivity activity) {
     this.recent = recent;
@@ -48,6 +62,19 @@ public final class ShownTransaction {
 
   private TransactionTracker newTracker() {
     return new TransactionTracker(recent, pid, user, activity::query);
+  }
+
+  public int pid() {
+    return pid;
+  }
+
+  public @Nullable TransactionId transactionId() {
+    return tracker.id();
+  }
+
+  public void showLocksOf(LockOwner owner, BooleanSupplier fences) {
+    mayMeetFences = fences;
+    lockReports = () -> owner.report(SessionReport.ADVISORY_MAX);
   }
 
   public WaitAccount waits() {
@@ -76,13 +103,34 @@ public final class ShownTransaction {
 
   // ---- tables
 
-  /** Before a statement may have to wait for its tables. */
-  public void wants(TableMode.ByTable modes) {
-    wanted = modes;
+  /** A wait for a lock, until the scope is closed. */
+  public Work.Scope waitsFor(LockRequest request, Clock clock) {
+    LockName name = request.name();
+    wanted = request;
+    Work.Scope scope =
+        waits.forTables(
+            TableWait.Kind.USE,
+            Set.of(name.isAdvisory() || name.kind() == LockName.Kind.NAME ? 0 : name.id()),
+            0,
+            clock);
+    return () -> {
+      scope.close();
+      wanted = null;
+    };
   }
 
-  public void uses(Set<Long> ids, TableMode.ByTable modes, long catalogVersion) {
-    tables.add(ids, modes, catalogVersion, activity.query());
+  public @Nullable LockRequest wanted() {
+    return wanted;
+  }
+
+  public void locksAdvisory() {
+    advisoryStatement = activity.query();
+  }
+
+  public void uses(List<LockRequest> locks) {
+    if (!locks.isEmpty()) {
+      tables.add(locks, activity.query());
+    }
   }
 
   /** Before it waits for the other users of the tables, whose transactions may fail for it. */
@@ -129,10 +177,21 @@ public final class ShownTransaction {
 
   public SessionReport report(SessionActivity shown, Activity.Encryption encryption) {
     TableWait tableWait = waits.tableWait();
-    TableMode wantedMode =
+    LockReport locks = lockReports.get();
+    LockMode wantedMode =
         tableWait != null && tableWait.kind() == TableWait.Kind.USE
-            ? wanted.of(tableWait.tables().iterator().next())
-            : TableMode.ACCESS_EXCLUSIVE;
+            ? LockMode.ACCESS_SHARE
+            : LockMode.ACCESS_EXCLUSIVE;
+    List<SessionReport.TableLock> held =
+        locks.held().stream()
+            .filter(it -> it.name().kind() == LockName.Kind.OBJECT)
+            .map(it ->
+                new SessionReport.TableLock(
+                    it.name().id(),
+                    it.mode(),
+                    0,
+                    Objects.requireNonNullElse(tables.firstStatement(it), shown.query())))
+            .toList();
     List<TransactionId> lent = new ArrayList<>();
     for (TransactionTracker one : advisory) {
       TransactionId id = one.id();
@@ -147,7 +206,8 @@ public final class ShownTransaction {
             activity.transactions(),
             encryption,
             activity.queryId(shown.query())),
-        new SessionReport.Holding(tracker.id(), tracker.holdsRows(), lent, tables.held()),
-        new SessionReport.Waiting(waits.event(), tableWait, wantedMode, waits.longWait()));
+        new SessionReport.Holding(tracker.id(), tracker.holdsRows(), lent, held),
+        new SessionReport.Waiting(waits.event(), tableWait, wantedMode, waits.longWait()),
+        new SessionReport.Queued(locks, advisoryStatement, mayMeetFences.getAsBoolean()));
   }
 }

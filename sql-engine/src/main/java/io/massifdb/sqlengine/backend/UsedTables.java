@@ -1,11 +1,13 @@
 package io.massifdb.sqlengine.backend;
 
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockRequest;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -29,40 +31,38 @@ final class UsedTables {
 
   private static final class Use {
     /** With the first statement of each. */
-    final Map<TableMode, String> modes = new EnumMap<>(TableMode.class);
+    final Map<LockMode, String> modes = new EnumMap<>(LockMode.class);
 
     long table;
-    long catalogVersion;
     String statement = "";
   }
 
   /** The arguments of {@link #add}. */
-  private record Addition(
-      Set<Long> tables, TableMode.ByTable modes, long catalogVersion, String statement) {}
+  private record Addition(List<LockRequest> locks, String statement) {}
 
   @SuppressWarnings("ReferenceEquality") // a prepared statement brings the same objects again
-  void add(Set<Long> tables, TableMode.ByTable modes, long catalogVersion, String statement) {
+  void add(List<LockRequest> locks, String statement) {
     Addition same = only;
-    if (same != null
-        && same.tables == tables
-        && same.modes == modes
-        && same.catalogVersion == catalogVersion
-        && same.statement == statement) {
+    if (same != null && same.locks == locks && same.statement == statement) {
       ended = false;
       return;
     }
     lock.lock();
     try {
-      only = ended ? new Addition(tables, modes, catalogVersion, statement) : null;
+      only = ended ? new Addition(locks, statement) : null;
       if (ended) {
         forget();
       }
-      for (long table : tables) {
+      for (LockRequest each : locks) {
+        if (each.name().kind() != LockName.Kind.OBJECT) {
+          continue;
+        }
+        long table = each.name().id();
         Use use = find(table);
         if (use == null) {
-          use = begin(table, catalogVersion);
+          use = begin(table);
         }
-        use.modes.putIfAbsent(modes.of(table), statement);
+        use.modes.putIfAbsent(each.mode(), statement);
         use.statement = statement;
       }
     } finally {
@@ -79,13 +79,13 @@ final class UsedTables {
     ended = false;
   }
 
-  private Use begin(long table, long catalogVersion) {
+  private Use begin(long table) {
     if (count == uses.size()) {
       uses.add(new Use());
     }
     Use use = uses.get(count++);
     use.table = table;
-    use.catalogVersion = catalogVersion;
+
     use.modes.clear();
     if (count > SEARCHED_MAX) {
       many.put(table, use);
@@ -126,16 +126,12 @@ final class UsedTables {
     }
   }
 
-  /** Empty when the transaction has ended. */
-  List<SessionReport.TableLock> held() {
-    List<SessionReport.TableLock> held = new ArrayList<>();
+  /** The first statement that took the lock; null if that is not known. */
+  @Nullable String firstStatement(LockRequest request) {
     lock.lock();
     try {
-      for (Use use : uses.subList(0, ended ? 0 : count)) {
-        use.modes.forEach((mode, statement) ->
-            held.add(new SessionReport.TableLock(use.table, mode, use.catalogVersion, statement)));
-      }
-      return held;
+      Use use = find(request.name().id());
+      return use == null ? null : use.modes.get(request.mode());
     } finally {
       lock.unlock();
     }

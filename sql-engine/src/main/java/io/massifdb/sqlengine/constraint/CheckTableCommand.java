@@ -2,11 +2,14 @@ package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
@@ -137,7 +140,9 @@ public final class CheckTableCommand {
           .forEach(key -> read.add(key.referencedTableId()));
     }
     transaction.schema().noteUse(read);
-    transaction.touch(read, session.interruption()::check);
+    transaction
+        .locks()
+        .require(read.stream().map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE)).toList());
     transaction.open().beginStatement();
     transaction.applyLockTimeout();
     for (TableDescriptor table : tables) {
@@ -213,6 +218,7 @@ public final class CheckTableCommand {
             SETTINGS,
             null,
             null,
-            Variables.NONE);
+            Variables.NONE,
+            new CatalogDependencies());
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.contention;
 
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Contention;
@@ -14,6 +15,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.backend.ShownTransaction;
 import io.massifdb.sqlengine.locks.TableWaitWatch;
 import io.massifdb.sqlengine.session.StatementErrors;
+import io.massifdb.sqlengine.transaction.AdvisoryKeys;
 import io.massifdb.sqlfrontend.system.activity.Activity.Party;
 import io.massifdb.sqlfrontend.system.activity.LockTarget;
 import io.massifdb.txnlayer.DeadlockException;
@@ -65,6 +67,9 @@ public final class SessionContention {
   public Work.Scope waitsFor(TableWait tables) {
     logTableWait();
     Party party = shown.party();
+    LockRequest wanted = shown.wanted();
+    Key advisory =
+        wanted != null && wanted.name().isAdvisory() ? AdvisoryKeys.key(wanted.name()) : null;
     long since = clock.monotonicNanos();
     TableWaitWatch.Watched watched = tableWaits.watch(party.pid(), tables);
     return () -> {
@@ -79,7 +84,7 @@ public final class SessionContention {
                   Incident.Kind.LOCK_WAIT,
                   false,
                   nanos,
-                  null,
+                  advisory,
                   cause.table(),
                   party,
                   null,
@@ -143,6 +148,10 @@ public final class SessionContention {
         && error.state().equals(SqlState.LOCK_NOT_AVAILABLE)) {
       lastTableWait = null;
       return ended.incident.as(Incident.Kind.LOCK_NOT_AVAILABLE);
+    }
+    if (ended != null && failure instanceof DeadlockException && !shown.waits().hasWaitedForRow()) {
+      lastTableWait = null;
+      return ended.incident.as(Incident.Kind.DEADLOCK);
     }
     if (failure instanceof StaleCatalogException stale) {
       long id = stale.objectId();

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
@@ -26,7 +25,6 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.authorization.PolicyInputs;
-import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.constraint.DeferredReferences;
 import io.massifdb.sqlengine.constraint.ReferentialActions;
 import io.massifdb.sqlengine.copy.BulkLoads;
@@ -48,9 +46,7 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -180,28 +176,6 @@ public final class PlanExecutor {
     };
   }
 
-  /**
-   * The plan to run, once the user's rights are checked. At READ COMMITTED, a statement that has
-   * waited for a change of its tables is planned again.
-   */
-  public PlannedStatement admit(PlannedStatement first, Supplier<PlannedStatement> planner) {
-    for (PlannedStatement plan = first; ; plan = planner.get()) {
-      requireRights(plan);
-      try {
-        if (transaction.followsCatalog()) {
-          transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
-        }
-        return plan;
-      } catch (StaleCatalogException e) {
-        long version = transaction.catalog().version();
-        transaction.statementBegins();
-        if (transaction.catalog().version() == version) {
-          throw e;
-        }
-      }
-    }
-  }
-
   public ResultCursor open(PlannedStatement plan, EvaluationContext evaluation) {
     return open(plan, evaluation, false);
   }
@@ -229,10 +203,10 @@ public final class PlanExecutor {
       EvaluationContext evaluation,
       Map<String, RowSpool> rows,
       boolean ownView) {
-    if (ownView) {
+    if (ownView || transaction.schema().areNewerThanStatement(plan.tables())) {
       beginStatement(plan);
     } else {
-      transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
+      transaction.locks().require(plan);
     }
     return Executor.execute(plan.plan(), context(plan.order(), evaluation, null, false), rows);
   }
@@ -243,7 +217,7 @@ public final class PlanExecutor {
     requireRights(plan);
     requireWritable(plan);
     session.statement().runs(plan.plan());
-    transaction.touch(plan.tables(), TableMode.of(plan), session.interruption()::check);
+    transaction.locks().require(plan);
     return Executor.execute(
         plan.plan(), context(plan.order(), evaluation, null, false).withData(writes));
   }
@@ -284,9 +258,7 @@ public final class PlanExecutor {
       EvaluationContext evaluation,
       boolean guards) {
     boolean ingests = mayIngest(insert, plan);
-    long target = insert.table().tableId();
-    beginStatement(
-        plan.tables(), table -> table == target ? TableMode.ROW_EXCLUSIVE : TableMode.ACCESS_SHARE);
+    beginStatement(plan);
     ExecutionContext context = context(plan.order(), evaluation, null, guards);
     return ingests
         ? context.withData(bulk.load(insert, context.data(), context.memory(), evaluation))
@@ -294,13 +266,9 @@ public final class PlanExecutor {
   }
 
   public Transaction beginStatement(PlannedStatement plan) {
-    return beginStatement(plan.tables(), TableMode.of(plan));
-  }
-
-  private Transaction beginStatement(Set<Long> tables, TableMode.ByTable modes) {
-    transaction.schema().noteUse(tables);
-    triggers.statementBegins(tables, modes);
-    transaction.touch(tables, modes, session.interruption()::check);
+    transaction.schema().noteUse(plan.tables());
+    triggers.statementBegins(plan.locks().tables());
+    transaction.locks().require(plan);
     Transaction open = transaction.open();
     open.beginStatement();
     transaction.applyLockTimeout();

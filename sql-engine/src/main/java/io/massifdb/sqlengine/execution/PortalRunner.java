@@ -24,7 +24,6 @@ import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,8 +59,7 @@ public final class PortalRunner {
   public void run(Portal portal, ParsedStatement parsed, int maxRows) {
     executor.statement().executes(parsed.sql());
     opener.begin(parsed);
-    Supplier<PlannedStatement> planner = () -> executor.plans().of(portal.statement(), parsed);
-    runPlanned(portal, executor.admit(planner.get(), planner), maxRows, false);
+    runPlanned(portal, executor.plans().of(portal.statement(), parsed), maxRows, false);
   }
 
   /** Runs a plan of a simple query to its end, and describes its rows. */
@@ -69,11 +67,7 @@ public final class PortalRunner {
       PreparedStatement statement, PlannedStatement plan, List<? extends @Nullable Object> values) {
     Portal portal = new Portal(statement, new ArrayList<>(values), new short[0]);
     try {
-      runPlanned(
-          portal,
-          executor.admit(plan, () -> executor.plans().of(statement.sql(), List.of())),
-          0,
-          true);
+      runPlanned(portal, plan, 0, true);
     } finally {
       portal.close();
     }
@@ -81,6 +75,7 @@ public final class PortalRunner {
 
   private void runPlanned(Portal portal, PlannedStatement plan, int maxRows, boolean describeRows) {
 
+    executor.requireRights(plan);
     executor.requireWritable(plan);
     executor.statement().runs(plan.plan());
     if (plan.readOnly() && attempts.isAlone()) {

@@ -51,9 +51,13 @@ public final class LockCensus {
         TOPIC,
         question ->
             Wire.bytes(out -> {
-              Wire.writeList(ownSessions.get(), out, SessionReportCodec::write);
+              List<SessionReport> sessions = ownSessions.get();
+              Wire.writeList(sessions, out, SessionReportCodec::write);
               Wire.writeList(
                   storeLocks.apply(question[0] == 1 ? HELD_MAX : 0), out, LockCensus::write);
+              for (SessionReport session : sessions) {
+                SessionReportCodec.writeQueued(session, out);
+              }
             }));
   }
 
@@ -73,8 +77,13 @@ public final class LockCensus {
               Wire.read(
                   answer,
                   in -> {
-                    sessions.addAll(Wire.readList(in, SessionReportCodec::read));
-                    return Wire.readList(in, LockCensus::read);
+                    List<SessionReport> reports = Wire.readList(in, SessionReportCodec::read);
+                    List<KeyLock> onKeys = Wire.readList(in, LockCensus::read);
+                    for (SessionReport report : reports) {
+                      sessions.add(
+                          in.available() > 0 ? SessionReportCodec.withQueued(report, in) : report);
+                    }
+                    return onKeys;
                   });
           locks.addAll(there);
           if (there.stream().filter(KeyLock::isHeld).count() == HELD_MAX) {
@@ -82,6 +91,18 @@ public final class LockCensus {
                 "node " + node.value() + " lists only its first " + HELD_MAX + " locks on rows");
           }
         });
+    for (SessionReport session : sessions) {
+      if (held
+          && session.queued().locks().held().stream().filter(it -> it.name().isAdvisory()).count()
+              == SessionReport.ADVISORY_MAX) {
+        gaps.add(
+            "process "
+                + session.pid()
+                + " lists only its first "
+                + SessionReport.ADVISORY_MAX
+                + " advisory locks");
+      }
+    }
     for (NodeId node : answers.older()) {
       sessionsOfOlder.apply(node).forEach(session -> sessions.add(SessionReport.of(session)));
     }

@@ -1,10 +1,12 @@
 package io.massifdb.sqlengine.locks;
 
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.sqlengine.backend.SessionReport;
@@ -216,8 +218,16 @@ final class LockGraph {
             lock(
                 new LockTarget.OnVirtualTransaction(virtualId(session)), EXCLUSIVE, session, null));
       }
-      for (SessionReport.TableLock table : session.holding().tables()) {
-        all.add(lock(new LockTarget.OnRelation(table.table()), table.mode().text(), session, null));
+      List<LockRequest> held = session.queued().locks().held();
+      // An older node tells only of its tables.
+      for (LockRequest each :
+          held.isEmpty()
+              ? Each.map(
+                  session.holding().tables(), it -> LockName.object(it.table()).in(it.mode()))
+              : held) {
+        if (QueueBlocking.isShown(each)) {
+          all.add(lock(QueueBlocking.target(each.name()), each.mode().text(), session, null));
+        }
       }
       Blocked wait = blocked.get(session.pid());
       if (wait != null) {
@@ -237,7 +247,7 @@ final class LockGraph {
         all.add(lock(target, mode(lock), owner, null));
       }
     }
-    return all;
+    return all.stream().distinct().toList();
   }
 
   private static Activity.LockStatus lock(
@@ -269,13 +279,10 @@ final class LockGraph {
       clues(wait).stream()
           .flatMap(clue -> Stream.ofNullable(found.get(clue)))
           .forEach(one -> locking.put(one.party().pid(), one.party().statement()));
-      TableWait forTables = session.waiting().tables();
-      if (wait.queue() == null
-          && forTables != null
-          && wait.target() instanceof LockTarget.OnRelation(long table)) {
+      if (wait.queue() == null) {
         wait.blockers()
-            .forEach(
-                it -> locking.put(it.pid(), TableBlocking.lockingStatement(it, table, forTables)));
+            .forEach(it ->
+                locking.put(it.pid(), TableBlocking.lockingStatement(it, session, wait.target())));
       }
       long since = wait.sinceMillis() * 1000;
       if (wait.blockers().isEmpty()) {

@@ -1,8 +1,9 @@
 package io.massifdb.sqlengine.locks;
 
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockReport;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.sqlengine.backend.SessionReport;
-import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlfrontend.system.activity.LockTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,14 +11,19 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds who is in the way of a session that waits for tables. */
+/** Finds who is in the way of a session that waits for tables, by a lock or by a fence. */
 final class TableBlocking {
   private TableBlocking() {}
 
   /** Null when it waits for none, or only for the nodes to take note of a change. */
   static @Nullable Blocked of(SessionReport waiter, List<SessionReport> all) {
+    LockReport.Wait queued = waiter.queued().locks().waiting();
+    if (queued != null) {
+      return QueueBlocking.of(waiter, queued, all);
+    }
     TableWait wait = waiter.waiting().tables();
-    if (wait == null) {
+    // Without fences, publishing a change waits for no session.
+    if (wait == null || !waiter.queued().mayMeetFences()) {
       return null;
     }
     long awaited = wait.tables().iterator().next();
@@ -53,7 +59,15 @@ final class TableBlocking {
   }
 
   /** The blocker's statement that took the lock in the way, or that waits for it ahead. */
-  static String lockingStatement(SessionReport blocker, long table, TableWait wait) {
+  static String lockingStatement(SessionReport blocker, SessionReport waiter, LockTarget target) {
+    LockReport.Wait queued = waiter.queued().locks().waiting();
+    if (queued != null) {
+      return QueueBlocking.lockingStatement(blocker, queued);
+    }
+    TableWait wait = waiter.waiting().tables();
+    if (wait == null || !(target instanceof LockTarget.OnRelation(long table))) {
+      return blocker.activity().query();
+    }
     return locksInTheWay(blocker, table, wait)
         .max(Comparator.comparing(SessionReport.TableLock::mode))
         .map(SessionReport.TableLock::statement)
@@ -70,7 +84,7 @@ final class TableBlocking {
         .filter(lock -> lock.table() == table)
         .filter(lock ->
             switch (wait.kind()) {
-              case USE -> lock.mode() == TableMode.ACCESS_EXCLUSIVE;
+              case USE -> lock.mode() == LockMode.ACCESS_EXCLUSIVE;
               case FENCE -> true;
               case PUBLISH -> lock.catalogVersion() < wait.version();
             });

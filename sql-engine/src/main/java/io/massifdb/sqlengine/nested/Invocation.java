@@ -36,14 +36,19 @@ final class Invocation implements AutoCloseable {
 
   void beforeStatement() {
     if (!readOnly) {
-      if (enclosing == null) {
-        enclosing = transaction.open().enclose();
-      }
+      enclose();
     } else if (!hasView) {
       hasView = true;
       if (caller != null && !caller.inStatement) {
         caller.beginExpression();
       }
+    }
+  }
+
+  /** Keeps the view of the caller, before a statement takes its own. */
+  void enclose() {
+    if (enclosing == null) {
+      enclosing = transaction.open().enclose();
     }
   }
 

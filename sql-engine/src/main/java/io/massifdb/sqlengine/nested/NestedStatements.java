@@ -159,12 +159,15 @@ public final class NestedStatements {
 
   /** Of a query or of DML. */
   public PlannedStatement plan(NestedStatement statement, Bindings bindings) {
-    return statement.plan(bindings, executor.plans());
+    return executor.plans().locked(() -> statement.plan(bindings, executor.plans()));
   }
 
   /** Runs any statement, in a call of {@link #within}. */
   public Outcome run(NestedStatement statement, Bindings bindings, RowSink sink) {
     statement.parsed().ignored().forEach(writer::ignored);
+    if (!Objects.requireNonNull(current).readOnly) {
+      transaction.statementBegins();
+    }
     if (!StatementKinds.isPlanned(statement.parsed().statement())) {
       return command(statement.parsed(), bindings, sink);
     }
@@ -204,6 +207,9 @@ public final class NestedStatements {
     executor.requireRights(plan);
     executor.requireWritable(plan);
     invocation.beforeStatement();
+    if (transaction.schema().areNewerThanStatement(plan.tables())) {
+      invocation.enclose();
+    }
     return new NestedQuery(executor, transaction, invocation, plan, bindings);
   }
 

@@ -40,6 +40,7 @@ public record PlannedStatement(
     List<SqlType> types,
     List<SqlType> declaredTypes,
     Set<Long> tables,
+    PlanLocks locks,
     List<Access> accesses,
     PlainReads plainReads,
     EvaluationOrder order) {
@@ -83,6 +84,7 @@ public record PlannedStatement(
         types,
         declaredTypes,
         tables,
+        locks,
         accesses,
         plainReads,
         newOrder);

@@ -1,10 +1,13 @@
 package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -30,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a text means in one session: the plan under its transaction's catalog, its search path and
- * its settings, from the node's {@link PlanCache} if that has it.
+ * its settings, from the node's {@link PlanCache} if that has it. It also takes the locks of the
+ * plan, and plans again if the catalog changes meanwhile.
  */
 public final class SessionPlans {
   private final SessionContext session;
@@ -39,6 +43,10 @@ public final class SessionPlans {
   private PlannerSettings limits = PlannerSettings.DEFAULT;
   private long limitsVersion = -1;
   private Variables variables = Variables.NONE;
+  private boolean takesLocks = true;
+
+  /** What the planner has looked up, while it runs and after it has failed. */
+  private @Nullable CatalogDependencies unfinished;
 
   public SessionPlans(
       SessionContext session, SqlServices services, SessionTransaction transaction) {
@@ -51,9 +59,11 @@ public final class SessionPlans {
    * @param given types of parameters; null where the statement is to say which it is
    */
   public PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    CatalogSnapshot catalog = transaction.catalog();
-    PlanCache.Key key = key(parsed.sql(), given);
-    return cached(key, catalog, () -> plan(parsed, catalog, key));
+    return locked(() -> {
+      CatalogSnapshot catalog = transaction.catalog();
+      PlanCache.Key key = key(parsed.sql(), given);
+      return cached(key, catalog, () -> plan(parsed, catalog, key));
+    });
   }
 
   /** Of a statement that runs once: its errors have the positions of the whole text. */
@@ -63,9 +73,56 @@ public final class SessionPlans {
 
   /** From the statement's tree. Its text only names it in the cache, and need not be SQL. */
   public PlannedStatement ofTree(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    CatalogSnapshot catalog = transaction.catalog();
-    PlanCache.Key key = key(parsed.sql(), given);
-    return cached(key, catalog, () -> planTree(parsed, key, catalog));
+    return locked(() -> {
+      CatalogSnapshot catalog = transaction.catalog();
+      PlanCache.Key key = key(parsed.sql(), given);
+      return cached(key, catalog, () -> planTree(parsed, key, catalog));
+    });
+  }
+
+  /** Plans until the catalog is the same before and after taking the locks. */
+  public PlannedStatement locked(Supplier<PlannedStatement> planner) {
+    while (true) {
+      PlannedStatement plan;
+      try {
+        unfinished = null;
+        plan = planner.get();
+      } catch (SqlException e) {
+        if (isOutdated(e)) {
+          continue;
+        }
+        throw e;
+      }
+      if (!takesLocks || transaction.locks().admit(plan)) {
+        return plan;
+      }
+    }
+  }
+
+  /** A running migration may be adding the column that is missing, so the error waits for it. */
+  private boolean isOutdated(SqlException error) {
+    CatalogDependencies lookedUp = unfinished;
+    return takesLocks
+        && lookedUp != null
+        && error.state().code().matches("(42|22)...")
+        && !transaction
+            .locks()
+            .admit(
+                lookedUp.tables().stream()
+                    .map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE))
+                    .toList(),
+                true);
+  }
+
+  /** For plans that are only looked at, or whose turn has not come. */
+  public <T extends @Nullable Object> T withoutLocks(Supplier<T> work) {
+    boolean before = takesLocks;
+    takesLocks = false;
+    try {
+      return work.get();
+    } finally {
+      takesLocks = before;
+    }
   }
 
   private PlannedStatement cached(
@@ -91,11 +148,12 @@ public final class SessionPlans {
 
   /** Of a statement of our own that reads the rows; such plans are not kept. */
   public PlannedStatement over(StoredRows rows, String sql) {
-    return planTree(
-        SqlParser.parseOne(StoredText.resolved(sql)),
-        key(sql, List.of(), Viewer.SERVER),
-        transaction.catalog(),
-        rows);
+    return locked(() ->
+        planTree(
+            SqlParser.parseOne(StoredText.resolved(sql)),
+            key(sql, List.of(), Viewer.SERVER),
+            transaction.catalog(),
+            rows));
   }
 
   /** Under a catalog that need not be the transaction's; such plans are not kept. */
@@ -116,10 +174,9 @@ public final class SessionPlans {
 
   /** Of a statement of our own that keeps a constraint, and so must see all rows. */
   public PlannedStatement withoutPolicies(String sql, List<@Nullable SqlType> types) {
-    CatalogSnapshot catalog = transaction.catalog();
     // As in a stored definition, no operator on the session's search path can take over.
     PlanCache.Key key = key(StoredText.resolved(sql), types, Viewer.SERVER);
-    return cached(key, catalog, () -> plan(key, catalog));
+    return locked(() -> cached(key, transaction.catalog(), () -> plan(key, transaction.catalog())));
   }
 
   /** What is planned meanwhile may use these names. Such plans are not shared. */
@@ -179,9 +236,10 @@ public final class SessionPlans {
     return true;
   }
 
-  /** Null when no text of the shape was planned yet. */
+  /** Null when no text of the shape was planned yet, or the catalog has just changed. */
   public @Nullable PlannedStatement ofShape(Fingerprint shape) {
-    return services.plans().ofShape(key(shape), transaction.catalog());
+    PlannedStatement plan = services.plans().ofShape(key(shape), transaction.catalog());
+    return plan != null && transaction.locks().admit(plan) ? plan : null;
   }
 
   /**
@@ -275,6 +333,8 @@ public final class SessionPlans {
       PlanCache.Key key,
       CatalogSnapshot catalog,
       @Nullable StoredRows given) {
+    CatalogDependencies dependencies = new CatalogDependencies();
+    unfinished = dependencies;
     long started = services.clock().monotonicNanos();
     ScopedValue.CallableOp<PlannedStatement, RuntimeException> planning =
         () ->
@@ -289,11 +349,13 @@ public final class SessionPlans {
                     key.settings(),
                     rightsOf(key.viewer()),
                     given,
-                    variables);
+                    variables,
+                    dependencies);
     PlannedStatement plan =
         services.settings().isActive(FormatFeature.newest())
             ? planning.call()
             : OlderNodes.during(services.settings()::isActive, planning);
+    unfinished = null;
     long spent = services.clock().monotonicNanos() - started;
     session.statement().planned(spent);
     session.usage().planned(key.sql(), spent);

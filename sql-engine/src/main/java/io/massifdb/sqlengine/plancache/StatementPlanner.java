@@ -38,6 +38,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Text to plan: binds and plans queries and changes of rows. Thread-safe. */
@@ -63,6 +64,7 @@ public final class StatementPlanner {
   /**
    * @param user whose policies apply; null for none
    * @param given rows that the caller will hand to the executor
+   * @param dependencies gets what the planner looks up, also if it fails
    */
   public PlannedStatement plan(
       ParsedStatement parsed,
@@ -73,8 +75,8 @@ public final class StatementPlanner {
       PlannerSettings settings,
       @Nullable Rights user,
       @Nullable StoredRows given,
-      Variables variables) {
-    CatalogDependencies dependencies = new CatalogDependencies();
+      Variables variables,
+      CatalogDependencies dependencies) {
     CatalogSnapshot asked = catalog.noting(dependencies);
     BindContext context =
         new BindContext(asked, databaseId, searchPath, systemTables, parameterTypes, given)
@@ -82,7 +84,7 @@ public final class StatementPlanner {
             .withUser(user);
     try (Span _ = Span.child("plan")) {
       return casts(asked, databaseId)
-          .during(() -> plan(parsed, context, dependencies, new Planner(settings)));
+          .during(() -> plan(parsed, catalog, context, dependencies, new Planner(settings)));
     } catch (RuntimeException | AssertionError e) {
       // Calcite wraps what is thrown below its rules and metadata handlers.
       for (Throwable cause = e; cause != null; cause = cause.getCause()) {
@@ -99,6 +101,7 @@ public final class StatementPlanner {
 
   private PlannedStatement plan(
       ParsedStatement parsed,
+      CatalogSnapshot catalog,
       BindContext context,
       CatalogDependencies dependencies,
       Planner planner) {
@@ -115,6 +118,7 @@ public final class StatementPlanner {
     Limits.requireResultColumns(columns.size());
     List<SqlType> types = Each.map(columns, Column::type);
     boolean readOnly = plan.isReadOnly() && !bound.callsWritingFunction();
+    Set<Long> tables = dependencies.tables();
     return new PlannedStatement(
         plan,
         columns,
@@ -127,7 +131,8 @@ public final class StatementPlanner {
         bound.statement() instanceof BoundStatement.Select select
             ? Each.map(select.query().columns(), Heading::declaredType)
             : types,
-        dependencies.tables(),
+        tables,
+        PlanLocks.of(plan, bound.accesses(), tables, catalog),
         bound.accesses(),
         readOnly ? PlainReads.of(plan) : PlainReads.NONE,
         order);

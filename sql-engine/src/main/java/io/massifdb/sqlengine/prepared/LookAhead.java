@@ -1,7 +1,9 @@
 package io.massifdb.sqlengine.prepared;
 
+import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.write.PipelinedPlans;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.Upcoming;
@@ -82,7 +84,8 @@ final class LookAhead {
     if (!addReads(plan, portal.parameters(), reads)) {
       return;
     }
-    int following = addFollowing(plan, upcoming.messages(), reads);
+    int following =
+        executor.plans().withoutLocks(() -> addFollowing(plan, upcoming.messages(), reads));
     if (following == 0) {
       keysMax = Math.min(KEYS_MAX, keysMax + 1);
       return;
@@ -158,9 +161,9 @@ final class LookAhead {
       return false;
     }
     PlannedStatement plan = executor.plans().of(statement, parsed);
-    // Another table may be fenced, and no lock taken ahead may be held while waiting for that.
+    // Another table may be locked, and no row lock taken ahead may be held while waiting for that.
     boolean locks = !first.readOnly() || !plan.readOnly();
-    if ((locks && !first.tables().containsAll(plan.tables()))
+    if ((locks && !Each.all(plan.locks().tables(), it -> isCovered(it, first)))
         || (execute.maxRows() != 0 && plan.givesRows())) {
       return false;
     }
@@ -194,5 +197,9 @@ final class LookAhead {
     }
     reads.addAll(own);
     return true;
+  }
+
+  private static boolean isCovered(LockRequest lock, PlannedStatement first) {
+    return Each.any(first.locks().tables(), it -> it.name().equals(lock.name()));
   }
 }

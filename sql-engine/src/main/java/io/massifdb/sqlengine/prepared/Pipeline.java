@@ -9,7 +9,6 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,9 +52,7 @@ final class Pipeline {
       transaction.ensure();
       // Plans are not cached after DDL: planning twice would cost more than round trips save.
       if (!transaction.schema().hasOwnSchemaChanges() && !transaction.readsPast()) {
-        Supplier<PlannedStatement> planner = () -> executor.plans().of(portal.statement(), parsed);
-        PlannedStatement plan =
-            transaction.followsCatalog() ? executor.admit(planner.get(), planner) : planner.get();
+        PlannedStatement plan = executor.plans().of(portal.statement(), parsed);
         if (!plan.writesRowByRow() && mayBePostponed(plan.plan())) {
           inserts.add(portal, plan, begins);
           return;

@@ -70,7 +70,7 @@ public final class StatementDescriber {
       return columnsOfCommand(parsed.statement());
     }
     opener.begin(parsed);
-    return plans.of(statement, parsed).columns();
+    return plans.withoutLocks(() -> plans.of(statement, parsed).columns());
   }
 
   /** Result columns of a command for Describe; empty when it gives no rows. */

@@ -6,15 +6,23 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * What a transaction's DDL needs around the commit: fences before it; after it, publishing the
- * catalog, restarting sequences and running index jobs.
+ * What a transaction's DDL needs around the commit: its last locks before it; after it, publishing
+ * the catalog, restarting sequences and running index jobs.
  */
 public final class DdlCommit {
   private final SessionContext session;
@@ -33,14 +41,29 @@ public final class DdlCommit {
     this.executor = executor;
   }
 
-  /** Waits for the transactions that use a table which this one changes incompatibly. */
+  /** Waits for the transactions that rely on a list of partitions to which this one adds. */
   public void beforeCommit() {
     CatalogSnapshot before = transaction.schema().catalogBefore();
-    if (before != null) {
-      transaction.schema().requireNoConflict();
-      transaction.fence(
-          ChangedTables.incompatible(before, transaction.catalog()), session.interruption()::check);
+    if (before == null) {
+      return;
     }
+    transaction.schema().requireNoConflict();
+    LockOwner owner = transaction.locks().owner();
+    transaction
+        .locks()
+        .require(
+            transaction.catalog().tablesChangedSince(before).stream()
+                .filter(table ->
+                    before
+                        .table(table.id())
+                        .filter(old ->
+                            !Set.copyOf(old.partitioning().partitions())
+                                .containsAll(table.partitioning().partitions()))
+                        .isPresent())
+                .filter(table ->
+                    !owner.holds(LockName.object(table.id()).in(LockMode.ACCESS_EXCLUSIVE)))
+                .map(table -> LockName.partitions(table.id()).in(LockMode.ACCESS_EXCLUSIVE))
+                .toList());
   }
 
   /**
@@ -48,6 +71,15 @@ public final class DdlCommit {
    * behind.
    */
   public void afterCommit(SessionTransaction.Committed committed) {
+    try {
+      publish(committed);
+      committed.work().forEach(this::run);
+    } finally {
+      transaction.locks().releaseRetained(_ -> true);
+    }
+  }
+
+  private void publish(SessionTransaction.Committed committed) {
     CatalogCommit commit = requireNonNull(committed.ddl());
     try {
       // First, because publishing may wait for other transactions or be cancelled.
@@ -65,31 +97,67 @@ public final class DdlCommit {
               committed.fences(),
               session.interruption()::check);
     }
-    for (SchemaWork item : committed.work()) {
-      switch (item) {
-        case SchemaWork.FillIndex(var index, String statement) ->
-            runJob(index, SchemaJob.Kind.CREATE_INDEX, statement);
-        case SchemaWork.RetireIndex(var index, String statement) ->
-            runJob(index, SchemaJob.Kind.DROP_INDEX, statement);
-        case SchemaWork.RemoveStatistics(var tableIds) -> services.usage().emptied(tableIds);
-        case SchemaWork.Restart _ -> {}
+  }
+
+  private void run(SchemaWork item) {
+    switch (item) {
+      case SchemaWork.FillIndex(var index, String statement, boolean unlocks) ->
+          runJob(index, SchemaJob.Kind.CREATE_INDEX, statement, unlocks);
+      case SchemaWork.RetireIndex(var index, String statement) ->
+          runJob(index, SchemaJob.Kind.DROP_INDEX, statement, false);
+      case SchemaWork.AwaitUsers(long table) -> {
+        keepTableLocks(false);
+        transaction.locks().owner().awaitOlderUsers(table, true, 0);
       }
+      case SchemaWork.RemoveStatistics(var tableIds) -> services.usage().emptied(tableIds);
+      case SchemaWork.Restart _ -> {}
     }
   }
 
-  private void runJob(SchemaChange.NewIndex index, SchemaJob.Kind kind, String statement) {
-    steps()
-        .run(
-            services
-                .catalog()
-                .jobs()
-                .start(
-                    services.catalog().newId(), kind, index.tableId(), index.indexId(), statement),
-            executor.memoryBudget(),
-            session.progress());
+  private void keepTableLocks(boolean strong) {
+    transaction
+        .locks()
+        .releaseRetained(it ->
+            it.name().kind() != LockName.Kind.OBJECT
+                || it.mode().isWeak()
+                || (!strong && it.mode().isStrong()));
   }
 
-  private IndexSteps steps() {
-    return new IndexSteps(services, executor.own().evaluation(), session.interruption()::check);
+  private void runJob(
+      SchemaChange.NewIndex index, SchemaJob.Kind kind, String statement, boolean unlocks) {
+    LockOwner owner = transaction.locks().owner();
+    boolean concurrent =
+        owner.holds(LockName.object(index.tableId()).in(LockMode.SHARE_UPDATE_EXCLUSIVE))
+            && !Each.any(
+                owner.since(0),
+                it -> it.name().kind() == LockName.Kind.OBJECT && it.mode().isStrong());
+    keepTableLocks(!unlocks);
+    SchemaJob job =
+        services
+            .catalog()
+            .jobs()
+            .start(services.catalog().newId(), kind, index.tableId(), index.indexId(), statement);
+    Consumer<EvaluationContext> steps =
+        evaluation ->
+            new IndexSteps(
+                    services,
+                    evaluation,
+                    session.interruption()::check,
+                    owner,
+                    concurrent ? session.databaseId() : 0)
+                .run(job, executor.memoryBudget(), session.progress());
+    CatalogSnapshot catalog = services.catalog().latest();
+    if (!IndexSteps.evaluatesExpressions(job, catalog)) {
+      steps.accept(executor.own().evaluation());
+      return;
+    }
+    transaction.ensure();
+    try {
+      executor
+          .own()
+          .run(RunAs.ownerOf(catalog.table(index.tableId()).orElseThrow(), catalog), steps);
+    } finally {
+      transaction.endLookup();
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The work on rows that DDL does inside the session's transaction: it rewrites tables, fills
@@ -75,7 +77,7 @@ final class DdlRows {
         .filter(index -> own.contains(index.tableId()))
         .filter(index -> !knownEmpty.contains(index.tableId()))
         .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
-    change.checks().forEach(this::check);
+    change.checks().forEach(it -> check(it, isKeptByWriters(statement, it, before)));
   }
 
   /** Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran. */
@@ -189,7 +191,38 @@ final class DdlRows {
             evaluation);
   }
 
-  private boolean isViolated(SchemaChange.NewCheck check) {
+  /**
+   * Then a row that is written during the check needs none, and the commit need not validate it.
+   */
+  private boolean isKeptByWriters(
+      Statement statement, SchemaChange.NewCheck check, CatalogSnapshot before) {
+    return DdlModes.onlyValidates(statement)
+        && transaction
+            .schema()
+            .committed()
+            .table(check.tableId())
+            .filter(it ->
+                before
+                    .table(it.id())
+                    .filter(own -> constraints(it).equals(constraints(own)))
+                    .isPresent())
+            .isPresent();
+  }
+
+  private static Set<String> constraints(TableDescriptor table) {
+    return Stream.concat(
+            table.checks().stream().map(CheckConstraint::expressionSql),
+            table.foreignKeys().stream().map(it -> Long.toString(it.oid())))
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isViolated(SchemaChange.NewCheck check, boolean keptByWriters) {
+    if (keptByWriters) {
+      return transaction
+          .open()
+          .withoutValidation(() ->
+              ownStatements.ownValue(ownerOf(check.definerId()), ofViolation("1", check)) != null);
+    }
     return transaction.catalog().table(check.tableId()).isPresent()
         && ownStatements.define(ownerOf(check.definerId()), ofViolation("1", check)) > 0;
   }
@@ -199,8 +232,8 @@ final class DdlRows {
         .formatted(value, qualified(check.tableId()), SchemaChange.ROW, check.violated());
   }
 
-  private void check(SchemaChange.NewCheck check) {
-    if (isViolated(check)) {
+  private void check(SchemaChange.NewCheck check, boolean keptByWriters) {
+    if (isViolated(check, keptByWriters)) {
       String detail = check.detail();
       throw detail != null
               && ownStatements.ownValue(ownerOf(check.definerId()), ofViolation(detail, check))

@@ -38,26 +38,14 @@ import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
- * Runs DDL: computes the next catalog, writes it in the session's transaction, and after the commit
- * {@link DdlCommit} tells all nodes before the statement is acknowledged. Three ways, by how much
- * two versions of a table differ:
+ * Runs DDL: computes the next catalog, takes the locks that the change needs ({@link DdlLocks}) and
+ * adapts the rows in the session's transaction. After the commit {@link DdlCommit} tells all nodes.
  *
- * <ul>
- *   <li>Others cannot see the table yet, or what changes means nothing to them (a name, a default):
- *       the catalog is changed, that is all.
- *   <li>Columns, constraints and the place of the rows: the table is fenced, so that nobody uses it
- *       under the older version when the change commits. If the change reads or fills rows, it is
- *       fenced before, else just before the commit. What is read then is validated at the commit.
- *   <li>Indexes of a table with rows, which take long: DELETE_ONLY, WRITE_ONLY, backfill in chunks,
- *       PUBLIC, a dropped one the same way back, while others go on. Each step is published to all
- *       nodes before the next, so that no two users of the table are two steps apart. An index of
- *       an empty table takes the second way, and so does one that has to succeed or fail together
- *       with something else.
- * </ul>
+ * <p>An index that a statement creates or drops all alone goes through {@link IndexSteps} instead,
+ * so that others can go on using its table.
  */
 public final class DdlRunner {
   private final SessionContext session;
@@ -68,7 +56,7 @@ public final class DdlRunner {
   private final PlanExecutor executor;
   private final DdlContexts contexts;
   private final DdlDispatcher dispatcher;
-  private final DdlFences fences;
+
   private final DdlRows rows;
   private final DdlJournal journal;
   private final DatabaseUse databaseUse;
@@ -92,7 +80,7 @@ public final class DdlRunner {
     this.executor = executor;
     this.contexts = contexts;
     this.dispatcher = new DdlDispatcher(transaction, executor, services);
-    this.fences = new DdlFences(session, transaction);
+
     this.rows = new DdlRows(services, transaction, executor, contexts);
     this.journal = new DdlJournal(transaction, executor, services.spill(), writer);
     this.databaseUse =
@@ -114,8 +102,9 @@ public final class DdlRunner {
       case Statement.Truncate truncate -> truncateWithTriggers(truncate);
       case Statement.Alter alter when isSplit(alter) -> split(alter);
       case Statement statement ->
-          transaction.runDdl(
-              () -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
+          transaction
+              .schema()
+              .runDdl(() -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
     }
     writer.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
   }
@@ -126,14 +115,13 @@ public final class DdlRunner {
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
     Authorizer.check(statement, () -> context);
-    SchemaChange change =
-        DdlStatements.withDefaultGrants(
-            Definitions.settled(dispatcher.change(statement, arguments, context), context),
-            context);
-    TypeUsage.requireForNewUses(change.catalog(), context);
+    boolean concurrently = onlyStatement && DdlModes.saysConcurrently(statement);
+    Runnable lockNamed = () -> locks(statement, concurrently, context).named().take();
+    SchemaChange change = orAfterWaiting(() -> compute(statement, arguments, context), lockNamed);
     if (statement instanceof Statement.Alter alter
         && alter.actions().size() > 1
         && RowRewrite.hasCompany(change)) {
+      lockNamed.run();
       // The rows are written anew for each action, all within this transaction.
       for (Statement.AlterAction action : alter.actions()) {
         changeCatalog(
@@ -149,9 +137,64 @@ public final class DdlRunner {
     for (SchemaChange.Notice warning : fields.warnings()) {
       change = change.with(warning);
     }
-    change =
+    change = withConsequences(statement, change, context);
+    if (change.catalog() == before) {
+      lockNamed.run();
+      tell(change);
+      return;
+    }
+    if (session.user().isRestricted()) {
+      OwnerWork.requireNoTemporary(before, change.catalog());
+    }
+    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
+    RowRewrite.requireAlone(change);
+    apply(
+        statement,
+        IndexIds.madeUnique(before, change, context.newId()),
+        context,
+        onlyStatement && fields.conversions().isEmpty(),
+        sql);
+    for (String conversion : fields.conversions()) {
+      changeCatalog(SqlParser.parseOne(conversion).statement(), false, sql, arguments);
+    }
+    rowsWritten = rows.fillFromQuery(statement, arguments, before);
+  }
+
+  private DdlLocks locks(Statement statement, boolean concurrent, DdlContext context) {
+    return new DdlLocks(statement, concurrent, context, transaction.schema());
+  }
+
+  private SchemaChange compute(Statement statement, Arguments arguments, DdlContext context) {
+    SchemaChange change =
+        DdlStatements.withDefaultGrants(
+            Definitions.settled(dispatcher.change(statement, arguments, context), context),
+            context);
+    TypeUsage.requireForNewUses(change.catalog(), context);
+    return change;
+  }
+
+  /**
+   * An error stands only once the statement has waited for its table, which another may be
+   * changing.
+   */
+  private static <T> T orAfterWaiting(Supplier<T> step, Runnable lockNamed) {
+    try {
+      return step.get();
+    } catch (SqlException e) {
+      if (e.state().code().matches("(42|2B|0A)...|55000|55006")
+          && !e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
+        lockNamed.run();
+      }
+      throw e;
+    }
+  }
+
+  private SchemaChange withConsequences(
+      Statement statement, SchemaChange computed, DdlContext context) {
+    CatalogSnapshot before = context.catalog();
+    SchemaChange change =
         TableRowTypes.settled(
-            change, services.settings().isActive(FormatFeature.TABLE_ROW_TYPES), context);
+            computed, services.settings().isActive(FormatFeature.TABLE_ROW_TYPES), context);
     change = ReplicatedTables.settled(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), services);
     new LargeObjectOwners(services, transaction).follow(statement, context, change.catalog());
@@ -162,6 +205,10 @@ public final class DdlRunner {
         && alter.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), false);
     }
+    return change;
+  }
+
+  private void tell(SchemaChange change) {
     change
         .notices()
         .forEach(it ->
@@ -170,46 +217,48 @@ public final class DdlRunner {
                 it.sqlState(),
                 it.message(),
                 it.detail()));
-    if (change.catalog() == before) {
-      return;
+  }
+
+  private void apply(
+      Statement statement, SchemaChange computed, DdlContext context, boolean alone, String sql) {
+    CatalogSnapshot before = context.catalog();
+    boolean fences = services.catalog().needsFences();
+    boolean concurrent = alone && ConcurrentChanges.isPossible(statement, before, computed, fences);
+    SchemaChange change = ConcurrentChanges.adapted(statement, concurrent, computed, context);
+    boolean mayRunJobs =
+        concurrent
+            || (alone
+                && !(statement instanceof Statement.Reindex)
+                && !PartitionUpkeep.spansTree(before, change.catalog()));
+    boolean inJob = concurrent || (mayRunJobs && !ConcurrentChanges.indexesExpressions(change));
+    locks(statement, concurrent, context)
+        .named()
+        .changing(change, fences)
+        .forJobs(inJob ? change.newIndexes() : List.of())
+        .reading()
+        .take();
+    tell(change);
+    IndexBuilds builds = IndexBuilds.of(change, before, inJob, concurrent, transaction);
+    List<SchemaWork> work = builds.work(change, sql);
+    CatalogSnapshot after = IndexStates.publicWhereOwn(change, builds.inside());
+    if (mayRunJobs) {
+      after =
+          IndexStates.retiring(
+              transaction.schema().committed(), before, after, concurrent, work, sql);
     }
-    if (session.user().isRestricted()) {
-      OwnerWork.requireNoTemporary(before, change.catalog());
-    }
-    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
-    RowRewrite.requireAlone(change);
-    change = IndexIds.madeUnique(before, change, context.newId());
-    Set<Long> knownEmpty = new TreeSet<>();
-    boolean alone =
-        onlyStatement
-            && fields.conversions().isEmpty()
-            && !PartitionUpkeep.spansTree(before, change.catalog());
-    // A job has no session in which to evaluate expressions.
-    boolean inJob = alone && !indexesExpressions(change);
-    Set<Long> own = fences.ownTables(before, change, knownEmpty, inJob);
-    CatalogSnapshot after = IndexStates.publicWhereOwn(change, own);
-    List<SchemaWork> work = new ArrayList<>(work(change, own, sql));
-    List<SchemaWork.RetireIndex> dropped = new ArrayList<>();
-    CatalogSnapshot retiring =
-        IndexStates.retiring(fences.committed(before), before, after, dropped, sql);
-    if (alone) {
-      after = retiring;
-      work.addAll(dropped);
-    } else {
-      // A unique index that is still maintained would refuse the transaction's next rows.
-      dropped.forEach(it -> fences.fence(Set.of(it.index().tableId())));
+    if (concurrent && statement instanceof Statement.Alter detach) {
+      work.add(new SchemaWork.AwaitUsers(context.table(detach.name()).id()));
     }
     transaction.change(after, work);
     if (statement instanceof Statement.DefineRoutine(RoutineChange.Create _)) {
       transaction.change(executor.routines().validated(before, after), List.of());
+      locks(statement, false, context).reading().take();
     }
     planGeneratedColumns(before, after);
-    SchemaChange made = change;
-    journal.adapting(made, before, () -> rows.adapt(statement, made, before, own, knownEmpty));
-    for (String conversion : fields.conversions()) {
-      changeCatalog(SqlParser.parseOne(conversion).statement(), false, sql, arguments);
-    }
-    rowsWritten = rows.fillFromQuery(statement, arguments, before);
+    journal.adapting(
+        change,
+        before,
+        () -> rows.adapt(statement, change, before, builds.inside(), builds.empty()));
   }
 
   /**
@@ -249,44 +298,27 @@ public final class DdlRunner {
    */
   private boolean isAlone(Statement statement) {
     return attempts.isAlone()
-        && !(statement
-            instanceof Statement.Reindex) // the old index goes only if the new one is built
         && !(statement instanceof Statement.Alter alter
             && (alter.actions().size() > 1
                 || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
   }
 
-  private static boolean indexesExpressions(SchemaChange change) {
-    for (SchemaChange.NewIndex index : change.newIndexes()) {
-      TableDescriptor table = change.catalog().table(index.tableId()).orElseThrow();
-      if (table
-          .findIndex(index.indexId())
-          .filter(it -> !table.expressionsOf(it).isEmpty())
-          .isPresent()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  /** What is left for after the commit; a table that nobody else uses needs nothing more. */
-  private static List<SchemaWork> work(SchemaChange change, Set<Long> own, String sql) {
-    List<SchemaWork> work = new ArrayList<>();
-    change.newIndexes().stream()
-        .filter(index -> !own.contains(index.tableId()))
-        .forEach(index -> work.add(new SchemaWork.FillIndex(index, sql)));
-    change.restarts().forEach(restart -> work.add(new SchemaWork.Restart(restart)));
-    return work;
-  }
-
   private void truncateWithTriggers(Statement.Truncate statement) {
     List<TableDescriptor> tables = new ArrayList<>();
-    transaction.runDdl(() -> {
-      contexts.authorize(statement);
-      tables.addAll(Truncation.tables(statement, contexts.of(transaction.catalog())));
-    });
+    transaction
+        .schema()
+        .runDdl(() -> {
+          contexts.authorize(statement);
+          DdlContext context = contexts.of(transaction.catalog());
+          tables.clear();
+          tables.addAll(
+              orAfterWaiting(
+                  () -> Truncation.tables(statement, context),
+                  () -> locks(statement, false, context).named().take()));
+          locks(statement, false, context).emptying(tables).take();
+        });
     executor.triggers().fireForTruncate(tables, Trigger.Time.BEFORE);
-    transaction.runDdl(() -> truncate(statement));
+    transaction.schema().runDdl(() -> truncate(statement));
     executor.triggers().fireForTruncate(tables, Trigger.Time.AFTER);
   }
 
@@ -305,6 +337,7 @@ public final class DdlRunner {
     }
     after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
     executor.triggers().requireIdle("TRUNCATE", before, after);
+    locks(statement, false, context).changing(SchemaChange.of(after), false).take();
     transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
     journal.truncated(emptied);
   }

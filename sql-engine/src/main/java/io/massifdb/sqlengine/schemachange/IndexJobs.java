@@ -6,6 +6,10 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -17,6 +21,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +43,7 @@ public final class IndexJobs implements AutoCloseable {
 
   private final SqlServices services;
   private final LeaderTask rounds;
+  private final LockOwner locks;
 
   private record Place(long tableId, int indexId) {
     static Place of(SchemaJob job) {
@@ -50,6 +56,7 @@ public final class IndexJobs implements AutoCloseable {
 
   public IndexJobs(SqlServices services, LeaseView lease) {
     this.services = services;
+    this.locks = services.catalog().locks().ownerFor(this::requireOpen);
     this.rounds = new LeaderTask("index-jobs", services.clock(), lease, INTERVAL, this::round);
   }
 
@@ -80,7 +87,7 @@ public final class IndexJobs implements AutoCloseable {
           if (!index.state().isPublic()) {
             Place place = new Place(table.id(), index.id());
             unfinished.add(place);
-            look(place, running.get(place), table, index);
+            unlessLocked(table.id(), () -> look(place, running.get(place), table, index));
           }
         }
       }
@@ -88,9 +95,31 @@ public final class IndexJobs implements AutoCloseable {
     withoutJob.keySet().retainAll(unfinished);
     running.forEach((place, job) -> {
       if (!unfinished.contains(place)) {
-        finish(job);
+        unlessLocked(job.tableId(), () -> finish(job));
       }
     });
+  }
+
+  /** A session that runs a job holds this lock, however long it waits. */
+  private void unlessLocked(long tableId, Runnable work) {
+    try {
+      try (CatalogLease lease = services.catalog().acquire()) {
+        if (locks.lock(
+                List.of(LockName.object(tableId).in(LockMode.SHARE_UPDATE_EXCLUSIVE)), lease, false)
+            != null) {
+          return;
+        }
+      }
+      work.run();
+    } finally {
+      locks.releaseTo(0);
+    }
+  }
+
+  private void requireOpen() {
+    if (rounds.isClosed()) {
+      throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
+    }
   }
 
   private void look(
@@ -120,18 +149,18 @@ public final class IndexJobs implements AutoCloseable {
 
   private void resume(SchemaJob job) {
     LOG.info("job taken over: id={}, statement={}", job.id(), job.statement());
-    Runnable unlessClosed =
-        () -> {
-          if (rounds.isClosed()) {
-            throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
-          }
-        };
+
     try {
-      services.catalog().settle(Set.of(job.tableId()), unlessClosed);
+      services.catalog().settle(Set.of(job.tableId()), this::requireOpen);
+      IndexSteps steps =
+          new IndexSteps(services, EvaluationContext.NONE, this::requireOpen, locks, 0);
+      if (IndexSteps.evaluatesExpressions(job, services.catalog().latest())) {
+        steps.fail(job, "the session that computed the index's expressions has ended");
+        return;
+      }
       MemoryBudget memory =
           new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, services.memory());
-      new IndexSteps(services, EvaluationContext.NONE, unlessClosed)
-          .run(job, memory, new StatementProgress());
+      steps.run(job, memory, new StatementProgress());
     } catch (RuntimeException e) {
       LOG.warn("job failed: id={}, statement={}", job.id(), job.statement(), e);
     }

@@ -9,9 +9,13 @@ import io.massifdb.ddl.job.SchemaJob;
 import io.massifdb.ddl.job.SchemaJobs;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogReader;
 import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBackfill;
@@ -33,8 +37,11 @@ import io.massifdb.txnlayer.TransactionException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +53,9 @@ import org.jspecify.annotations.Nullable;
  * DROP    WRITE_ONLY -> DELETE_ONLY -> gone
  * </pre>
  *
- * <p>Each step is a transaction that finds the state before it, and is published before the next,
- * so two nodes that believe in the same job do no harm: the later one finds its step made, or
- * fails.
+ * <p>Each step is a transaction that finds the state before it, and is published, and its older
+ * users have ended, before the next, so two nodes that believe in the same job do no harm: the
+ * later one finds its step made, or fails.
  */
 final class IndexSteps {
   /** The remark of a job whose index, or its table, somebody dropped while it was built. */
@@ -62,16 +69,47 @@ final class IndexSteps {
   private final SqlServices services;
   private final EvaluationContext evaluation;
   private final Runnable cancelled;
+  private final LockOwner locks;
+  private final long awaitedDatabase;
 
   /**
    * @param cancelled asked between chunks and while waiting; throws to give up
+   * @param locks holds the table in SHARE UPDATE EXCLUSIVE mode at least
+   * @param awaitedDatabase whose older REPEATABLE READ transactions each step waits for; 0 for none
    */
-  IndexSteps(SqlServices services, EvaluationContext evaluation, Runnable cancelled) {
+  IndexSteps(
+      SqlServices services,
+      EvaluationContext evaluation,
+      Runnable cancelled,
+      LockOwner locks,
+      long awaitedDatabase) {
+    this.locks = locks;
+    this.awaitedDatabase = awaitedDatabase;
     this.services = services;
     this.transactions = services.transactions();
     this.catalog = services.catalog();
     this.evaluation = evaluation;
     this.cancelled = cancelled;
+  }
+
+  /** Only a session can run such a job, since the expressions may call routines. */
+  static boolean evaluatesExpressions(SchemaJob job, CatalogSnapshot catalog) {
+    return job.kind() == SchemaJob.Kind.CREATE_INDEX
+        && catalog
+            .table(job.tableId())
+            .flatMap(table -> table.findIndex(job.indexId()).map(table::expressionsOf))
+            .filter(it -> !it.isEmpty())
+            .isPresent();
+  }
+
+  /** Takes the unfinished index of a job away. */
+  void fail(SchemaJob job, String why) {
+    if (job.kind() == SchemaJob.Kind.CREATE_INDEX) {
+      removeUnlessPublic(job.tableId(), job.indexId());
+    }
+    jobs()
+        .find(job.id())
+        .ifPresent(present -> jobs().finish(present, SchemaJob.Status.FAILED, why));
   }
 
   private SchemaJobs jobs() {
@@ -86,19 +124,16 @@ final class IndexSteps {
     try {
       switch (job.kind()) {
         case CREATE_INDEX -> create(job, new Backfill(job, memory, progress));
-        case DROP_INDEX -> drop(job);
+        case DROP_INDEX -> {
+          drop(job.tableId(), job.indexId());
+          jobs().finish(job, SchemaJob.Status.SUCCEEDED, "");
+        }
       }
     } catch (TakenOver _) {
       awaitOther(job);
     } catch (RuntimeException e) {
       if (!isStopping(e)) {
-        if (job.kind() == SchemaJob.Kind.CREATE_INDEX) {
-          removeUnlessPublic(job);
-        }
-        jobs()
-            .find(job.id())
-            .ifPresent(present ->
-                jobs().finish(present, SchemaJob.Status.FAILED, String.valueOf(e.getMessage())));
+        fail(job, String.valueOf(e.getMessage()));
       }
       throw e;
     }
@@ -134,79 +169,91 @@ final class IndexSteps {
 
   // ---- creating
 
-  /** An index that somebody drops meanwhile counts as created before: PostgreSQL's DROP waits. */
+  /** An index that an older node drops meanwhile counts as created before. */
   private void create(SchemaJob job, Backfill backfill) {
     SchemaJob last = job;
-    if (change(job, SchemaState.DELETE_ONLY, SchemaState.WRITE_ONLY)
-        || state(job) == SchemaState.WRITE_ONLY) {
+    long table = job.tableId();
+    OptionalInt replaced = index(job).map(IndexStates::replacedBy).orElse(OptionalInt.empty());
+    locks.awaitOlderUsers(table, false, awaitedDatabase);
+    change(
+        table,
+        job.indexId(),
+        SchemaState.DELETE_ONLY,
+        (it, index) -> it.withIndex(index.withState(SchemaState.WRITE_ONLY)));
+    if (state(job) == SchemaState.WRITE_ONLY) {
+      locks.awaitOlderUsers(table, false, awaitedDatabase);
       last = backfill.run();
-      var _ = change(job, SchemaState.WRITE_ONLY, SchemaState.PUBLIC);
+      change(table, job.indexId(), SchemaState.WRITE_ONLY, IndexStates::published);
     }
     String remark = state(job) == SchemaState.PUBLIC ? "" : DROPPED;
+    replaced.ifPresent(id -> drop(table, id));
     jobs().finish(last, SchemaJob.Status.SUCCEEDED, remark);
   }
 
+  private Optional<IndexDescriptor> index(SchemaJob job) {
+    return catalog.latest().table(job.tableId()).flatMap(table -> table.findIndex(job.indexId()));
+  }
+
   private @Nullable SchemaState state(SchemaJob job) {
-    return catalog
-        .latest()
-        .table(job.tableId())
-        .flatMap(table -> table.findIndex(job.indexId()))
-        .map(IndexDescriptor::state)
-        .orElse(null);
+    return index(job).map(IndexDescriptor::state).orElse(null);
   }
 
-  /** False when the index is not in the first state. */
-  private boolean change(SchemaJob job, SchemaState from, SchemaState to) {
-    return publish(
-        job,
-        inOwnTransaction(before ->
-            before
-                .table(job.tableId())
-                .map(table -> withState(before, table, job.indexId(), from, to))
-                .orElse(before)));
-  }
-
-  private static CatalogSnapshot withState(
-      CatalogSnapshot catalog,
-      TableDescriptor table,
+  /** Takes a step if the index is in the state before it. */
+  private void change(
+      long tableId,
       int indexId,
       SchemaState from,
-      SchemaState to) {
-    IndexDescriptor index = table.findIndex(indexId).orElse(null);
-    return index == null || index.state() != from
-        ? catalog
-        : catalog.with(table.withIndex(index.withState(to)).withVersion(table.version() + 1));
+      BiFunction<TableDescriptor, IndexDescriptor, TableDescriptor> step) {
+    int mark = locks.mark();
+    try {
+      try (CatalogLease lease = catalog.acquire()) {
+        var _ =
+            locks.lock(List.of(LockName.definition(tableId).in(LockMode.EXCLUSIVE)), lease, true);
+      }
+      commit(tableId, indexId, state -> state == from, step);
+    } finally {
+      locks.releaseTo(mark);
+    }
   }
 
-  private boolean publish(SchemaJob job, Optional<CatalogCommit> commit) {
-    commit.ifPresent(it -> catalog.publish(it, Set.of(job.tableId()), List.of(), cancelled));
-    return commit.isPresent();
+  private void commit(
+      long tableId,
+      int indexId,
+      Predicate<SchemaState> from,
+      BiFunction<TableDescriptor, IndexDescriptor, TableDescriptor> step) {
+    inOwnTransaction(before ->
+            before
+                .table(tableId)
+                .flatMap(table ->
+                    table
+                        .findIndex(indexId)
+                        .filter(it -> from.test(it.state()))
+                        .map(it ->
+                            before.with(step.apply(table, it).withVersion(table.version() + 1))))
+                .orElse(before))
+        .ifPresent(it -> catalog.publish(it, Set.of(tableId), List.of(), cancelled));
   }
 
   // ---- dropping
 
-  private void drop(SchemaJob job) {
-    var _ = change(job, SchemaState.WRITE_ONLY, SchemaState.DELETE_ONLY);
-    removeUnlessPublic(job);
-    jobs().finish(job, SchemaJob.Status.SUCCEEDED, "");
+  private void drop(long tableId, int indexId) {
+    locks.awaitOlderUsers(tableId, true, awaitedDatabase);
+    change(
+        tableId,
+        indexId,
+        SchemaState.WRITE_ONLY,
+        (it, index) -> it.withIndex(index.withState(SchemaState.DELETE_ONLY)));
+    locks.awaitOlderUsers(tableId, false, awaitedDatabase);
+    change(tableId, indexId, SchemaState.DELETE_ONLY, IndexSteps::without);
   }
 
-  private void removeUnlessPublic(SchemaJob job) {
-    var _ =
-        publish(
-            job,
-            inOwnTransaction(before ->
-                before
-                    .table(job.tableId())
-                    .filter(table ->
-                        table
-                            .findIndex(job.indexId())
-                            .filter(index -> !index.state().isPublic())
-                            .isPresent())
-                    .map(table ->
-                        before.with(
-                            table.withoutIndex(job.indexId()).withVersion(table.version() + 1)))
-                    .orElse(before)));
+  /** It waits for no lock, since it also follows a cancellation. */
+  private void removeUnlessPublic(long tableId, int indexId) {
+    commit(tableId, indexId, state -> !state.isPublic(), IndexSteps::without);
+  }
+
+  private static TableDescriptor without(TableDescriptor table, IndexDescriptor index) {
+    return ExpressionColumns.withoutUnused(table.withoutIndex(index.id()));
   }
 
   // ---- backfill
@@ -247,7 +294,7 @@ final class IndexSteps {
     }
 
     private void fill(Transaction reader) {
-      // No lease is held during the scan: it would hold up other DDL on the table.
+
       Timestamp snapshot = reader.readTimestamp();
       TableDescriptor table = CatalogReader.table(reader, job.tableId()).orElseThrow(Dropped::new);
       IndexDescriptor index = table.findIndex(job.indexId()).orElseThrow(Dropped::new);
@@ -255,8 +302,7 @@ final class IndexSteps {
       shown = listener;
       BulkServices bulk =
           new BulkServices(transactions, memory, services.spill(), evaluation, this::tick);
-      try (IndexBuild build =
-          new IndexBuild(TableLayout.of(table, ""), index.id(), bulk, listener)) {
+      try (IndexBuild build = new IndexBuild(layout(table, index), index.id(), bulk, listener)) {
         if (build.scan(new TransactionAccess(reader, false))) {
           build.loadBesideWriters(snapshot, row -> inChunks(KeySpan.of(row)));
         } else {
@@ -291,10 +337,18 @@ final class IndexSteps {
     }
   }
 
+  private TableLayout layout(TableDescriptor table, IndexDescriptor index) {
+    return table.expressionsOf(index).isEmpty()
+        ? TableLayout.of(table, "")
+        : services.planner().indexedLayout(table, catalog.latest());
+  }
+
   /** Under the present catalog: the table may have changed since the last chunk. */
   private Progress chunk(Transaction own, SchemaJob job, KeySpan from) {
     try (CatalogLease lease = catalog.acquire()) {
-      catalog.touch(lease, Set.of(job.tableId()), cancelled);
+      if (catalog.needsFences()) {
+        catalog.touch(lease, Set.of(job.tableId()), cancelled);
+      }
       own.limitTo(lease::expiry);
       TableDescriptor table = lease.snapshot().table(job.tableId()).orElse(null);
       IndexDescriptor index = table == null ? null : table.findIndex(job.indexId()).orElse(null);
@@ -304,7 +358,7 @@ final class IndexSteps {
       Progress done =
           IndexBackfill.run(
               new TransactionAccess(own, false),
-              TableLayout.of(table, ""),
+              layout(table, index),
               index.id(),
               from,
               evaluation);
@@ -330,6 +384,7 @@ final class IndexSteps {
       Transaction own = transactions.begin(IsolationLevel.SERIALIZABLE, false);
       try {
         own.beginStatement();
+        locks.actsThrough(own.id());
         return body.apply(own);
       } catch (TransactionException | StaleCatalogException e) {
         if (!StatementErrors.isRetryable(e) || attempt > 50) {
@@ -337,6 +392,7 @@ final class IndexSteps {
         }
       } finally {
         own.rollback();
+        locks.actsThrough(null);
       }
     }
   }

@@ -7,8 +7,16 @@ import java.util.List;
 
 /** What a committed definition still asks for: it runs before the statement is acknowledged. */
 public sealed interface SchemaWork {
-  /** Bring a new index from DELETE_ONLY to PUBLIC. */
-  record FillIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}
+  /**
+   * Bring a new index from DELETE_ONLY to PUBLIC.
+   *
+   * @param unlocks whether the statement's strong lock goes before the build
+   */
+  record FillIndex(SchemaChange.NewIndex index, String statement, boolean unlocks)
+      implements SchemaWork {}
+
+  /** Wait for the transactions that still reach a detached partition through its parent. */
+  record AwaitUsers(long tableId) implements SchemaWork {}
 
   /** Take a dropped index from WRITE_ONLY to nothing. */
   record RetireIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}

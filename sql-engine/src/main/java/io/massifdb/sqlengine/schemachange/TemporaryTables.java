@@ -103,7 +103,12 @@ public final class TemporaryTables {
     if (session.searchPath().temporarySchema().isEmpty()) {
       return;
     }
-    new IndexSteps(services, statements.evaluation(), session.interruption()::check)
+    new IndexSteps(
+            services,
+            statements.evaluation(),
+            session.interruption()::check,
+            transaction.locks().owner(),
+            0)
         .inOwnTransaction(this::without)
         .ifPresent(commit -> services.catalog().publish(commit, Set.of(), List.of(), () -> {}));
   }

@@ -202,6 +202,7 @@ public final class SessionResources {
   /** Releases advisory locks and temporary slots and stops listening, at the session's end. */
   void close() {
     locks.unlockAll();
+    transaction.locks().owner().close();
     notifications.unlistenAll();
     replication.close();
   }

@@ -105,6 +105,8 @@ final class SessionWiring {
             round,
             watch);
 
+    transaction.locks().client().connect(session, services, processId, lifecycle);
+
     // Queries and DML.
     var executor = new PlanExecutor(session, services, transaction, resources);
     resources.routines().spoolBy(executor::spool);

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.session;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.ShownActivity;
@@ -31,6 +32,9 @@ public final class StatementLifecycle {
   private final Timeouts timeouts;
   private final TransactionTokens tokens;
   private final RetryUndo round;
+
+  /** The text that is being planned ahead of its run. */
+  private @Nullable String preparing;
 
   StatementLifecycle(
       SessionSequences sequences,
@@ -190,6 +194,7 @@ public final class StatementLifecycle {
     interruption.begin(sql);
     Clock.Timer timeout = startTimeout();
     long started = services.clock().monotonicNanos();
+    preparing = sql;
     try {
       return step.get();
     } catch (RuntimeException e) {
@@ -204,6 +209,7 @@ public final class StatementLifecycle {
       }
       throw error;
     } finally {
+      preparing = null;
       timeout.cancel();
       interruption.end();
     }
@@ -250,6 +256,16 @@ public final class StatementLifecycle {
   /** See {@link Attempts#retried}. */
   public void retried(RuntimeException conflict) {
     attempts.retried(conflict);
+  }
+
+  /** Shows a statement as active while its preparation waits for a lock. */
+  public Work.Scope showWait() {
+    String sql = preparing;
+    if (sql == null || watch.isRunning()) {
+      return () -> {};
+    }
+    activity.begins(sql);
+    return () -> activity.rests(transaction.protocolStatus());
   }
 
   public boolean isRunning() {

@@ -6,6 +6,8 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -14,7 +16,6 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** ANALYZE: looks at tables now, of all when none is named. */
@@ -56,7 +57,16 @@ public final class AnalyzeCommand {
             "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
         continue;
       }
-      transaction.touch(Set.of(table.id()), session.interruption()::check);
+      int mark = transaction.locks().owner().mark();
+      var _ =
+          transaction
+              .locks()
+              .admit(
+                  List.of(LockName.object(table.id()).in(LockMode.SHARE_UPDATE_EXCLUSIVE)), true);
+      TableDescriptor locked = transaction.catalog().table(table.id()).orElse(null);
+      if (locked == null) {
+        continue;
+      }
       services
           .statistics()
           .put(
@@ -64,9 +74,12 @@ public final class AnalyzeCommand {
               services
                   .sampler()
                   .sample(
-                      services.planner().indexedLayout(table, transaction.catalog()),
+                      services.planner().indexedLayout(locked, transaction.catalog()),
                       session.interruption()::check));
       analyzed.add(table.id());
+      if (!transaction.inBlock()) {
+        transaction.locks().owner().releaseTo(mark);
+      }
     }
     services.usage().analyzed(analyzed, /* automatically= */ false);
   }

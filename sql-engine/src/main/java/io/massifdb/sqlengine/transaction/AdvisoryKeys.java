@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.transaction;
 
+import io.massifdb.ddl.lock.LockName;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.sqlfrontend.system.activity.LockTarget;
@@ -22,6 +23,10 @@ public final class AdvisoryKeys {
             .put((byte) (pair ? 1 : 0))
             .putLong(number)
             .array());
+  }
+
+  public static Key key(LockName advisory) {
+    return key(advisory.scope(), advisory.kind() == LockName.Kind.ADVISORY_PAIR, advisory.id());
   }
 
   /** What a lock on the key stands for. */

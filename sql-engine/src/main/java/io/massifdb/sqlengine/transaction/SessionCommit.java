@@ -59,6 +59,7 @@ public final class SessionCommit {
 
   /** Commits what is open outside of a block. */
   public void commitImplicit() {
+    transaction.releaseUnusedLocks();
     if (transaction.status() == SessionTransaction.Status.IMPLICIT) {
       cursors.holdAll();
       commit();

@@ -9,12 +9,12 @@ import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.write.RowMoves;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.audit.SessionAudit;
 import io.massifdb.sqlengine.backend.ShownTransaction;
-import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.constraint.DeferredReferences;
 import io.massifdb.sqlengine.notification.NotificationRequests;
 import io.massifdb.sqlengine.schemachange.SchemaWork;
@@ -31,7 +31,6 @@ import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
@@ -59,6 +58,7 @@ public final class SessionTransaction {
   private Status status = Status.IDLE;
   private volatile @Nullable Transaction transaction;
   private final TransactionSchema schema;
+  private final TransactionLocks locks;
 
   /** Another transaction of the session, while it waits for an advisory lock. */
   private volatile @Nullable Transaction waitingAside;
@@ -91,6 +91,7 @@ public final class SessionTransaction {
       String name,
       Savepoint at,
       TransactionSchema.Mark schema,
+      int locks,
       int notifications,
       int audited,
       Runnable deferred,
@@ -106,7 +107,9 @@ public final class SessionTransaction {
     this.catalogStore = catalogStore;
     this.settings = settings;
     this.shown = shown;
-    this.schema = new TransactionSchema(catalogStore, shown);
+    this.schema = new TransactionSchema(catalogStore, this);
+    this.locks = new TransactionLocks(catalogStore, this, shown.pid());
+    shown.showLocksOf(locks.owner(), catalogStore::needsFences);
   }
 
   public ShownTransaction shown() {
@@ -120,6 +123,10 @@ public final class SessionTransaction {
 
   public TransactionSchema schema() {
     return schema;
+  }
+
+  public TransactionLocks locks() {
+    return locks;
   }
 
   public Status status() {
@@ -163,7 +170,7 @@ public final class SessionTransaction {
     }
   }
 
-  private Duration lockTimeout() {
+  Duration lockTimeout() {
     return Duration.ofMillis(Long.parseLong(settings.get("lock_timeout")));
   }
 
@@ -319,47 +326,11 @@ public final class SessionTransaction {
       CatalogLease held = schema.heldLease();
       open = coordinator.begin(isolation, readOnly && !schema.isChanged());
       open.watch(shown.watcher());
-      open.limitTo(() -> schema.limit(held));
+      open.limitTo(() -> locks.limit(held));
       transaction = open;
       applyLockTimeout();
     }
     return open;
-  }
-
-  /** Before a statement reads tables. */
-  public void touch(Set<Long> tables, Runnable cancelled) {
-    touch(tables, TableMode.ByTable.READING, cancelled);
-  }
-
-  /**
-   * Before a statement reads or writes tables.
-   *
-   * @param cancelled asked while it has to wait; throws to give up
-   */
-  public void touch(Set<Long> tables, TableMode.ByTable modes, Runnable cancelled) {
-    if (past == null && !tables.isEmpty()) {
-      schema.touch(tables, modes, withLockTimeout(cancelled));
-    }
-  }
-
-  /**
-   * Nobody else uses these tables until the end of this transaction.
-   *
-   * @return whether that is new for any of them
-   */
-  public boolean fence(Set<Long> tables, Runnable cancelled) {
-    return schema.fence(tables, withLockTimeout(cancelled));
-  }
-
-  private Runnable withLockTimeout(Runnable cancelled) {
-    return () -> {
-      cancelled.run();
-      long limit = lockTimeout().toNanos();
-      if (limit > 0 && waits().tableWaitNanos() >= limit) {
-        throw new SqlException(
-            SqlState.LOCK_NOT_AVAILABLE, "canceling statement due to lock timeout");
-      }
-    };
   }
 
   /** Nothing was done below yet, nor defined. */
@@ -389,14 +360,7 @@ public final class SessionTransaction {
 
   /** At READ COMMITTED, each statement sees the DDL that was acknowledged before it. */
   public void statementBegins() {
-    if (isolation == IsolationLevel.READ_COMMITTED) {
-      schema.followCommits();
-    }
-  }
-
-  /** Whether a statement that has done nothing yet should begin anew if its tables change. */
-  public boolean followsCatalog() {
-    return isolation == IsolationLevel.READ_COMMITTED && !nesting.isNested() && !canRestart();
+    schema.statementBegins();
   }
 
   public boolean readsPast() {
@@ -410,17 +374,30 @@ public final class SessionTransaction {
   }
 
   /**
-   * Runs a DDL statement, on the newest catalog if the isolation level allows it. What the
-   * statement looks up in {@link #catalog} is validated at the commit.
+   * REPEATABLE READ may only in its first statement, and a read-only transaction cannot refresh.
    */
-  public void runDdl(Runnable statement) {
-    boolean mayMove =
-        switch (isolation) {
-          case READ_COMMITTED -> true;
-          case REPEATABLE_READ -> transaction == null;
-          case SERIALIZABLE -> !exported;
-        };
-    schema.runDdl(statement, mayMove, this::open);
+  boolean mayMoveSnapshot(boolean inFirstStatement) {
+    return !exported
+        && !open().isReadOnly()
+        && (isolation == IsolationLevel.SERIALIZABLE || inFirstStatement);
+  }
+
+  /** Before a move to a newer catalog: rows must not be older than their descriptors. */
+  boolean tryToMoveSnapshot(boolean inFirstStatement) {
+    if (!mayMoveSnapshot(inFirstStatement)) {
+      return false;
+    }
+    Timestamp before = open().readTimestamp();
+    open().moveSnapshot();
+    return open().readTimestamp().isAfter(before);
+  }
+
+  /** What was read ahead is too old for a statement that has waited. */
+  void endReadAhead() {
+    Transaction open = transaction;
+    if (open != null) {
+      open.endReadAhead();
+    }
   }
 
   /** DDL took effect in this transaction: {@code after} was made from {@link #catalog}. */
@@ -488,6 +465,7 @@ public final class SessionTransaction {
             name,
             open().savepoint(),
             schema.mark(),
+            locks.owner().mark(),
             notifications.mark(),
             audit.mark(),
             deferredReferences.restorer(),
@@ -508,6 +486,7 @@ public final class SessionTransaction {
     open().clearCancel();
     open().rollbackTo(savepoint.at());
     schema.rollBackTo(savepoint.schema());
+    locks.releaseTo(savepoint.locks());
     notifications.rollbackTo(savepoint.notifications());
     audit.rolledBackTo(savepoint.audited());
     savepoint.deferred().run();
@@ -575,6 +554,7 @@ public final class SessionTransaction {
   public Committed commit() {
     Transaction open = transaction;
     try {
+      locks.beforeCommit();
       CatalogCommit written = schema.isChanged() ? schema.write(open()) : null;
       if (written != null) {
         shown.commitsChanges();
@@ -584,14 +564,19 @@ public final class SessionTransaction {
           open.commit();
         }
       }
-      Committed committed = schema.committed(written);
+      Committed committed =
+          new Committed(
+              written, schema.work(), written == null ? List.of() : locks.handOverFences());
+      if (written != null) {
+        locks.retain(); // until the change is published
+      }
       try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
         end(true);
       }
       return committed;
     } catch (CommitAmbiguousException e) {
       audit.commitIsAmbiguous();
-      schema.fateIsUnknown();
+      locks.abandon(schema.heldLease());
       throw e;
     } finally {
       if (status != Status.IDLE) {
@@ -633,9 +618,28 @@ public final class SessionTransaction {
   /**
    * Ends an implicit transaction that only looked into the catalog, and is none of the client's.
    */
-  void endLookup() {
+  public void endLookup() {
     status = Status.IDLE;
     rollback();
+  }
+
+  /** The same, but a statement that has waited for its locks keeps them for its run. */
+  void endPreparation() {
+    if (locks.owner().hasQueuedLocks()) {
+      locks.retain();
+    }
+    try {
+      endLookup();
+    } finally {
+      locks.passOn();
+    }
+  }
+
+  /** The client has prepared a statement and not run it. */
+  void releaseUnusedLocks() {
+    if (status == Status.IDLE) {
+      locks.releaseTo(0);
+    }
   }
 
   private void end(boolean committed) {
@@ -658,6 +662,7 @@ public final class SessionTransaction {
   private void forget() {
     transaction = null;
     shown.ended();
+    locks.releaseAll();
     schema.forget();
     pastCatalog = null;
     savepoints.clear();
@@ -674,8 +679,13 @@ public final class SessionTransaction {
       case BLOCK -> {
         status = Status.FAILED;
         releaseRows();
+        if (savepoints.isEmpty()) {
+          locks.releaseAll();
+        } else {
+          locks.releaseTo(savepoints.getLast().locks());
+        }
       }
-      case IDLE, FAILED -> {}
+      case IDLE, FAILED -> releaseUnusedLocks();
     }
   }
 

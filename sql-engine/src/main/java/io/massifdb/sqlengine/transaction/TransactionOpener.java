@@ -46,7 +46,7 @@ public final class TransactionOpener {
       return lookup.get();
     } finally {
       if (opened && transaction.status() == SessionTransaction.Status.IMPLICIT) {
-        transaction.endLookup();
+        transaction.endPreparation();
       }
     }
   }

@@ -4,32 +4,27 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
-import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogDraft;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.kvapi.Timestamp;
-import io.massifdb.sqlengine.backend.ShownTransaction;
-import io.massifdb.sqlengine.backend.TableMode;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.schemachange.SchemaWork;
-import io.massifdb.sqlengine.transaction.SessionTransaction.Committed;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a {@link SessionTransaction} holds of the catalog: its lease, its own DDL, and the fences
- * around the tables that it changes.
- */
+/** What a {@link SessionTransaction} holds of the catalog: its lease and its own DDL. */
 public final class TransactionSchema {
   private final CatalogStore catalogStore;
-  private final ShownTransaction shown;
+  private final SessionTransaction transaction;
   private @Nullable CatalogLease lease;
 
   /** From the first DDL on. Its base is the lease's snapshot. */
@@ -37,8 +32,11 @@ public final class TransactionSchema {
 
   private boolean inDdl;
 
-  /** Around tables that it changes. */
-  private List<TableFence> fences = new ArrayList<>();
+  /** Whether the running DDL statement is the first of its transaction. */
+  private boolean ddlIsFirst;
+
+  /** The catalog of the client's statement, if a routine has moved on from it. */
+  private @Nullable CatalogSnapshot atStatementStart;
 
   /** Tables that statements have used since the first DDL, each with its primary index's id. */
   private final Set<List<Long>> usedTables = new HashSet<>();
@@ -48,9 +46,9 @@ public final class TransactionSchema {
   /** How far its DDL had come at a savepoint. */
   record Mark(CatalogDraft.@Nullable Mark draft, int work) {}
 
-  TransactionSchema(CatalogStore catalogStore, ShownTransaction shown) {
+  TransactionSchema(CatalogStore catalogStore, SessionTransaction transaction) {
     this.catalogStore = catalogStore;
-    this.shown = shown;
+    this.transaction = transaction;
   }
 
   CatalogSnapshot catalog() {
@@ -69,65 +67,178 @@ public final class TransactionSchema {
     lease = null;
     if (held != null) {
       held.close();
+      transaction.locks().owner().unpin();
     }
   }
 
-  void touch(Set<Long> tables, TableMode.ByTable modes, Runnable cancelled) {
-    CatalogLease held = heldLease();
-    shown.wants(modes);
-    catalogStore.touch(held, tables, cancelled);
-    shown.uses(tables, modes, held.snapshot().version());
+  /** At READ COMMITTED, each statement sees the DDL that was acknowledged before it. */
+  void statementBegins() {
+    if (!transaction.nesting().isNested()) {
+      atStatementStart = null;
+    }
+    if (lease != null && !inDdl && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+      if (!isChanged()) {
+        draft = null; // what earlier statements read need not hold
+      }
+      var _ = tryToMove();
+    }
   }
 
-  boolean fence(Set<Long> tables, Runnable cancelled) {
-    Set<Long> wanted = new TreeSet<>(tables);
-    fences.forEach(fence -> wanted.removeAll(fence.tables()));
-    if (wanted.isEmpty()) {
+  /**
+   * Whether the transaction has no snapshot that a move to a newer catalog would have to take
+   * along.
+   */
+  boolean movesFreely() {
+    return transaction.isolation() == IsolationLevel.READ_COMMITTED || transaction.isUntouched();
+  }
+
+  /**
+   * Moves on to the newest catalog. False if there is no newer one, or the isolation level or the
+   * transaction's own DDL forbids it.
+   */
+  boolean tryToMove() {
+    CatalogLease held = heldLease();
+    CatalogSnapshot before = held.snapshot();
+    CatalogSnapshot newest = catalogStore.latest();
+    if (newest.version() == before.version()
+        || (draft != null && draft.conflictWith(newest).isPresent())
+        || !(movesFreely() || transaction.tryToMoveSnapshot(ddlIsFirst))
+        || !held.advance(newest)) {
       return false;
     }
-    shown.fences(wanted);
-    fences.add(catalogStore.fence(wanted, heldLease(), cancelled));
-    shown.uses(wanted, _ -> TableMode.ACCESS_EXCLUSIVE, heldLease().snapshot().version());
+    if (draft != null) {
+      draft.rebase(newest);
+    }
+    if (atStatementStart == null
+        && transaction.nesting().isNested()
+        && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+      atStatementStart = before;
+    }
+    transaction.endReadAhead();
+    pinIfRepeatable();
     return true;
   }
 
-  /** Moves on to the newest catalog, unless that conflicts with the transaction's own DDL. */
-  void followCommits() {
-    if (lease == null) {
-      return;
-    }
-    if (!isChanged()) {
-      draft = null; // what earlier statements read need not hold at READ COMMITTED
-    }
-    CatalogSnapshot newest = catalogStore.latest();
-    if (draft == null || draft.conflictWith(newest).isEmpty()) {
-      advance(newest);
+  private void pinIfRepeatable() {
+    if (transaction.isolation() == IsolationLevel.REPEATABLE_READ
+        && transaction.status() != SessionTransaction.Status.IDLE) {
+      transaction.locks().owner().pin(transaction.locks().client().databaseId(), heldLease());
     }
   }
 
-  void runDdl(Runnable statement, boolean mayMove, Supplier<Transaction> open) {
-    boolean first = draft == null;
-    CatalogSnapshot base = draft().base();
-    if (mayMove && first) {
-      catalogStore.catchUp(open.get());
+  /**
+   * Whether the snapshot of the client's statement may be too old for the present form of the
+   * tables.
+   */
+  public boolean areNewerThanStatement(Set<Long> tables) {
+    CatalogSnapshot first = atStatementStart;
+    return first != null
+        && tables.stream()
+            .anyMatch(id -> !first.table(id).equals(heldLease().snapshot().table(id)));
+  }
+
+  boolean isInDdl() {
+    return inDdl;
+  }
+
+  /**
+   * Runs a DDL statement, on the newest catalog if the isolation level allows it. If that changes
+   * while the statement waits for its locks, it is undone and runs again with the locks in hand.
+   */
+  public void runDdl(Runnable statement) {
+    if (inDdl) {
+      transaction.open().beginStatement();
+      statement.run();
+      return;
     }
-    CatalogSnapshot newest = catalogStore.latest();
-    if (mayMove && newest.version() > base.version()) {
-      requireNoConflict(newest);
-      open.get().moveSnapshot(); // rows must not be older than their descriptors
-      advance(newest);
+    ddlIsFirst = transaction.isUntouched();
+    try {
+      if (draft == null) {
+        catalogStore.catchUp(transaction.open());
+      }
+      var _ = tryToMove();
+      while (!tryDdl(statement)) {
+        transaction.locks().client().checkCancelled();
+      }
+    } finally {
+      ddlIsFirst = false;
     }
-    open.get().beginStatement();
+  }
+
+  private boolean tryDdl(Runnable statement) {
+    Transaction open = transaction.open();
+    boolean isFirstChange = draft == null;
+    Mark mark = mark();
+    Savepoint start = open.savepoint();
+    Runnable undo = transaction.statementRestorer();
+    long effects = transaction.nesting().nestedEffects();
+    var _ = draft().takeRecentReads();
+    open.beginStatement();
     inDdl = true;
     try {
       statement.run();
+      return true;
+    } catch (StaleCatalogException e) {
+      if (effects != transaction.nesting().nestedEffects()) {
+        throw e;
+      }
+      open.rollbackTo(start);
+      rollBackTo(mark);
+      undo.run();
+      if (isFirstChange) {
+        draft = null;
+      }
+      if (!tryToMove()) {
+        throw e;
+      }
+      return false;
     } finally {
       inDdl = false;
+      open.release(start);
     }
   }
 
+  /**
+   * Takes locks for the running DDL statement, which runs again if the catalog has changed
+   * meanwhile.
+   */
+  public void lockForDdl(List<LockRequest> locks) {
+    int mark = transaction.locks().owner().mark();
+    transaction.locks().require(locks);
+    List<LockRequest> taken = transaction.locks().owner().since(mark);
+    if (!taken.isEmpty() && catalogStore.latest().version() > draft().base().version()) {
+      if (!catalogStore.needsFences()
+          && (movesFreely() || transaction.mayMoveSnapshot(ddlIsFirst))) {
+        throw new StaleCatalogException("the catalog was changed by another transaction");
+      }
+      draft().setGuardedByLocks(false);
+      requireNoConflict();
+    }
+    if (Each.any(
+        taken,
+        it ->
+            it.name().kind() == LockName.Kind.OBJECT
+                && it.mode().isStrong()
+                && draft().base().table(it.name().id()).isPresent())) {
+      transaction.open().moveSnapshot(); // to see what the table's last writers committed
+      transaction.open().beginStatement();
+    }
+  }
+
+  /** The objects that the running DDL statement has looked up since the last call. */
+  public Set<Long> takeRecentReads() {
+    return draft().takeRecentReads();
+  }
+
+  /** The catalog beneath this transaction's DDL. */
+  public CatalogSnapshot committed() {
+    return heldLease().snapshot();
+  }
+
   void change(Transaction open, CatalogSnapshot after, List<SchemaWork> work) {
-    after.changesSince(draft().catalog()).forEach(it -> shown.changes(it.descriptor().id()));
+    after
+        .changesSince(draft().catalog())
+        .forEach(it -> transaction.shown().changes(it.descriptor().id()));
     catalogStore.change(open, draft(), after);
     schemaWork.addAll(work);
   }
@@ -137,23 +248,9 @@ public final class TransactionSchema {
     if (held == null) {
       held = catalogStore.acquire();
       lease = held;
+      pinIfRepeatable();
     }
     return held;
-  }
-
-  Timestamp limit(CatalogLease held) {
-    Timestamp limit = held.expiry();
-    for (TableFence fence : fences) {
-      limit = Timestamp.min(limit, fence.deadline());
-    }
-    return limit;
-  }
-
-  private void advance(CatalogSnapshot newest) {
-    CatalogLease held = heldLease();
-    if (newest.version() > held.snapshot().version() && held.advance(newest) && draft != null) {
-      draft.rebase(newest);
-    }
   }
 
   /** Whether {@link #catalog} is the transaction's own, so that plans cannot be shared. */
@@ -168,17 +265,14 @@ public final class TransactionSchema {
   private CatalogDraft draft() {
     if (draft == null) {
       draft = catalogStore.draft(heldLease().snapshot());
+      draft.setGuardedByLocks(!catalogStore.needsFences());
     }
     return draft;
   }
 
   /** Fails the transaction early if a commit that this node knows of conflicts with its DDL. */
   public void requireNoConflict() {
-    requireNoConflict(catalogStore.latest());
-  }
-
-  private void requireNoConflict(CatalogSnapshot newest) {
-    StaleCatalogException conflict = draft().conflictWith(newest).orElse(null);
+    StaleCatalogException conflict = draft().conflictWith(catalogStore.latest()).orElse(null);
     if (conflict != null) {
       throw conflict;
     }
@@ -239,31 +333,16 @@ public final class TransactionSchema {
     schemaWork = new ArrayList<>(schemaWork.subList(0, mark.work()));
   }
 
+  List<SchemaWork> work() {
+    return List.copyOf(schemaWork);
+  }
+
   CatalogCommit write(Transaction open) {
     return catalogStore.write(open, draft());
   }
 
-  Committed committed(@Nullable CatalogCommit written) {
-    Committed committed = new Committed(written, List.copyOf(schemaWork), fences);
-    if (written != null) {
-      fences = new ArrayList<>(); // they stand until the change is published
-    }
-    return committed;
-  }
-
-  /** It may yet commit: what it holds is held until it cannot any more. */
-  void fateIsUnknown() {
-    CatalogLease held = lease;
-    if (held != null) {
-      held.abandon();
-    }
-    fences.forEach(catalogStore::forsake);
-    fences = new ArrayList<>();
-  }
-
   void forget() {
-    fences.forEach(catalogStore::release);
-    fences = new ArrayList<>();
+    atStatementStart = null;
     releaseLease();
     draft = null;
     schemaWork.clear();

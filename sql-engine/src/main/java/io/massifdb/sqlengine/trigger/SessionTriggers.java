@@ -5,6 +5,8 @@ import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.trigger.TriggerSite;
@@ -12,14 +14,12 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.authorization.RunAs;
-import io.massifdb.sqlengine.backend.TableMode;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plpgsql.PlRoutine;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Calls trigger functions in the session's transaction. */
@@ -49,10 +49,10 @@ public final class SessionTriggers implements TriggerSession {
     return session.settings().get("session_replication_role").equals("replica");
   }
 
-  public void statementBegins(Set<Long> tables, TableMode.ByTable modes) {
-    for (long table : tables) {
-      if (modes.of(table) != TableMode.ACCESS_SHARE) {
-        lastWrites[Math.floorMod(table, COUNTERS)] = ++writes;
+  public void statementBegins(List<LockRequest> locks) {
+    for (int i = 0; i < locks.size(); i++) {
+      if (locks.get(i).mode() == LockMode.ROW_EXCLUSIVE) {
+        lastWrites[Math.floorMod(locks.get(i).name().id(), COUNTERS)] = ++writes;
       }
     }
   }

@@ -11,20 +11,31 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The graph of waits. Edges are soft: they expire unless reported again, so that a lost release
- * costs delay and nothing else. When a report closes a cycle, its youngest member (largest B)
- * becomes the victim; it is told when the place where it waits reports next, which is at once if
- * the report that closed the cycle came from there. Sans-IO; not thread-safe.
+ * costs delay and nothing else. A lock can go while its holder runs on, so a cycle counts only when
+ * each of its edges is reported again after the cycle closed. Then its member with the largest id,
+ * as a rule the youngest, becomes the victim. It is told when the place where it waits reports
+ * next. Sans-IO; not thread-safe.
  */
 final class DeadlockDetector {
   private static final int SWEEPS_PER_LIFETIME = 8;
 
   private final long edgeNanos;
-  private final Map<TransactionId, Map<TransactionId, Long>> waitsFor = new LinkedHashMap<>();
+  private final Map<TransactionId, Map<TransactionId, Seen>> waitsFor = new LinkedHashMap<>();
   private final Map<TransactionId, Long> victims = new LinkedHashMap<>();
   private long sweptNanos;
+  private long reports;
+
+  /** The waiters that have closed a cycle which is not confirmed, with the report that did. */
+  private final Set<Suspect> suspects = new LinkedHashSet<>();
+
+  private record Suspect(TransactionId waiter, long report) {}
+
+  /** The numbers of the first and the last report of an edge. */
+  private record Seen(long first, long last, long endNanos) {}
 
   DeadlockDetector(long edgeNanos) {
     this.edgeNanos = edgeNanos;
@@ -32,40 +43,47 @@ final class DeadlockDetector {
 
   /** Takes edges in; the reported waiters that must give up. */
   Set<TransactionId> report(List<Edge> edges, long nowNanos) {
+    reports++;
     expire(nowNanos);
     Set<TransactionId> waiters = new LinkedHashSet<>();
     // Most reports repeat the last, and only a new edge can close a cycle.
-    Set<TransactionId> withNewEdge = new LinkedHashSet<>();
+
     for (Edge edge : edges) {
       if (edge.waiter().equals(edge.holder())) {
         continue;
       }
       waiters.add(edge.waiter());
-      Map<TransactionId, Long> holders =
+      Map<TransactionId, Seen> holders =
           waitsFor.computeIfAbsent(edge.waiter(), _ -> new LinkedHashMap<>());
-      if (holders.put(edge.holder(), nowNanos + edgeNanos) == null) {
-        withNewEdge.add(edge.waiter());
+      Seen before = holders.get(edge.holder());
+      holders.put(
+          edge.holder(),
+          new Seen(before == null ? reports : before.first(), reports, nowNanos + edgeNanos));
+      if (before == null) {
+        suspects.add(new Suspect(edge.waiter(), reports));
       }
     }
-    for (TransactionId waiter : withNewEdge) {
-      breakCycles(waiter, nowNanos);
-    }
+    suspects.removeIf(it -> waiters.contains(it.waiter()) && isCleared(it, nowNanos));
     waiters.retainAll(victims.keySet());
     waiters.forEach(waitsFor::remove);
     return waiters;
   }
 
-  /** A victim gives up, so its edges no longer count: look again until no cycle is left. */
-  private void breakCycles(TransactionId waiter, long nowNanos) {
-    List<TransactionId> cycle = cycleThrough(waiter);
-    while (!cycle.isEmpty()) {
+  /** Breaks the confirmed cycles that the report closed. Returns whether no other is left. */
+  private boolean isCleared(Suspect suspect, long nowNanos) {
+    Predicate<Seen> known = it -> it.first() <= suspect.report();
+    Predicate<Seen> confirmed = known.and(it -> it.last() > suspect.report());
+    // A victim gives up, so its edges no longer count.
+    for (List<TransactionId> cycle = cycleThrough(suspect.waiter(), confirmed);
+        !cycle.isEmpty();
+        cycle = cycleThrough(suspect.waiter(), confirmed)) {
       victims.put(Collections.max(cycle), nowNanos + edgeNanos);
-      cycle = cycleThrough(waiter);
     }
+    return cycleThrough(suspect.waiter(), known).isEmpty();
   }
 
   /** The members of a cycle through the transaction that holds no victim yet, or empty. */
-  private List<TransactionId> cycleThrough(TransactionId start) {
+  private List<TransactionId> cycleThrough(TransactionId start, Predicate<Seen> counts) {
     if (victims.containsKey(start)) {
       return List.of();
     }
@@ -73,7 +91,11 @@ final class DeadlockDetector {
     Deque<TransactionId> open = new ArrayDeque<>(List.of(start));
     while (!open.isEmpty()) {
       TransactionId at = open.removeFirst();
-      for (TransactionId holder : waitsFor.getOrDefault(at, Map.of()).keySet()) {
+      for (Map.Entry<TransactionId, Seen> edge : waitsFor.getOrDefault(at, Map.of()).entrySet()) {
+        if (!counts.test(edge.getValue())) {
+          continue;
+        }
+        TransactionId holder = edge.getKey();
         if (holder.equals(start)) {
           return path(start, at, cameFrom);
         }
@@ -104,8 +126,11 @@ final class DeadlockDetector {
       return;
     }
     sweptNanos = nowNanos;
-    waitsFor.values().forEach(holders -> holders.values().removeIf(end -> end - nowNanos <= 0));
+    waitsFor
+        .values()
+        .forEach(holders -> holders.values().removeIf(it -> it.endNanos() - nowNanos <= 0));
     waitsFor.values().removeIf(Map::isEmpty);
+    suspects.removeIf(it -> !waitsFor.containsKey(it.waiter()));
     victims.values().removeIf(end -> end - nowNanos <= 0);
   }
 }

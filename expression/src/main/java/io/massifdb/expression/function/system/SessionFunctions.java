@@ -134,6 +134,14 @@ public final class SessionFunctions {
                         .map(Integer::longValue)
                         .toList()))
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry
+        .strict(
+            "pg_isolation_test_session_is_blocked(int4,int4[]) bool",
+            (a, site) ->
+                a[1] instanceof ArrayValue pids
+                    && site.context().backends().blockersOf(Arguments.small(a, 0)).stream()
+                        .anyMatch(pid -> pids.values().contains(pid.longValue())))
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     registerSleep(registry, "pg_sleep(float8)", (seconds, _) -> (Double) seconds);
     registerSleep(registry, "pg_sleep_for(interval)", (time, _) -> seconds((Interval) time));
     registerSleep(

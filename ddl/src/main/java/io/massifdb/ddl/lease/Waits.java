@@ -1,4 +1,4 @@
-package io.massifdb.ddl.store;
+package io.massifdb.ddl.lease;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -7,18 +7,18 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** How the catalog's protocol waits: in slices, and with 57P01 when the node stops. */
-record Waits(Clock clock) {
+public record Waits(Clock clock) {
   /** How long a wait goes on without asking whether it was cancelled. */
-  static final Duration SLICE = Duration.ofMillis(100);
+  public static final Duration SLICE = Duration.ofMillis(100);
 
   /** How long a node that is asked waits for its transactions before it says "not yet". */
-  static final Duration PATIENCE = Duration.ofSeconds(1);
+  public static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  static final Duration CALL = Duration.ofSeconds(3);
+  public static final Duration CALL = Duration.ofSeconds(3);
 
   private static final Duration POLL = Duration.ofMillis(20);
 
-  boolean await(CompletableFuture<?> future, Duration timeout, Runnable cancelled) {
+  public boolean await(CompletableFuture<?> future, Duration timeout, Runnable cancelled) {
     long deadline = clock.monotonicNanos() + timeout.toNanos();
     while (!await(future, SLICE)) {
       cancelled.run();
@@ -29,7 +29,7 @@ record Waits(Clock clock) {
     return true;
   }
 
-  boolean await(CompletableFuture<?> future, Duration timeout) {
+  public boolean await(CompletableFuture<?> future, Duration timeout) {
     try {
       return clock.await(future, timeout);
     } catch (InterruptedException e) {
@@ -37,7 +37,7 @@ record Waits(Clock clock) {
     }
   }
 
-  void pause() {
+  public void pause() {
     try {
       clock.sleep(POLL);
     } catch (InterruptedException e) {
@@ -45,7 +45,7 @@ record Waits(Clock clock) {
     }
   }
 
-  static SqlException stopping() {
+  public static SqlException stopping() {
     Thread.currentThread().interrupt();
     return new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
   }

@@ -1,0 +1,182 @@
+package io.massifdb.ddl.lock;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.ddl.lease.NodeLease;
+import io.massifdb.ddl.lease.Waits;
+import io.massifdb.ddl.proto.LockProto.LockAnswer;
+import io.massifdb.ddl.proto.LockProto.LockCall;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/// Takes locks through their queues. Confined to the owner's thread.
+final class Acquisition {
+  private final LockServices services;
+  private final LockManager manager;
+  private final Tickets tickets;
+  private final Holder holder;
+  private final NodeLease lease;
+  private final long sinceNanos;
+
+  Acquisition(LockManager manager, Holder holder, NodeLease lease) {
+    this.services = manager.services;
+    this.manager = manager;
+    this.tickets = manager.tickets;
+    this.holder = holder;
+    this.lease = lease;
+    this.sinceNanos = services.nanos();
+  }
+
+  /// Enters the claims in one command. Returns how many of the first ones are granted at once.
+  int enter(List<Ticket> batch, boolean waits) {
+    List<QueueWriter.Change> entries = Each.map(batch, it -> entry(it, waits));
+    await(tickets.writer().submit(entries));
+    List<Ticket> strong = new ArrayList<>();
+    for (int i = 0; i < batch.size(); i++) {
+      Ticket ticket = batch.get(i);
+      LockQueue queue = entries.get(i).done().join();
+      if (queue.find(ticket.claim.id()) == null) {
+        if (removeDead(ticket.name(), queue.claims())) {
+          return enter(batch, waits);
+        }
+        break;
+      }
+      if (!ticket.granted.isDone() && queue.blockers(ticket.claim).findAny().isPresent()) {
+        break;
+      }
+      if (ticket.request.needsBarrier()) {
+        strong.add(ticket);
+      }
+    }
+    if (!strong.isEmpty()) {
+      Drain drain = Drain.of(strong, manager.gateways, services.waits());
+      var _ = drain.ask(Duration.ZERO, this::checkBeforeWait);
+      await(
+          tickets.change(
+              strong.subList(0, Math.min(strong.size(), drain.clearEntries())),
+              LockQueue::drained));
+    }
+    return (int) batch.stream().takeWhile(it -> it.granted.isDone()).count();
+  }
+
+  private QueueWriter.Change entry(Ticket ticket, boolean waits) {
+    Set<LockMode> held = holder.modes(ticket.name());
+    return new QueueWriter.Change(
+        ticket.name(),
+        queue -> waits ? queue.with(ticket.claim, held) : queue.withIfFree(ticket.claim, held));
+  }
+
+  /// Waits for the grant. Returns false if the wait closes a cycle that this owner must break.
+  boolean awaitGrant(Ticket ticket, boolean givesWay) {
+    List<Ticket> one = List.of(ticket);
+    Drain drain =
+        ticket.request.needsBarrier() ? Drain.of(one, manager.gateways, services.waits()) : null;
+    if (drain != null) {
+      // Whoever sees this owner wait may rely on later requests queueing behind it.
+      var _ = drain.ask(Duration.ZERO, this::checkBeforeWait);
+    }
+    try (LockWait wait = new LockWait(services, holder, ticket.request, ticket)) {
+      Runnable check =
+          () -> {
+            check();
+            wait.check();
+          };
+      while (true) {
+        if (drain != null && drain.ask(wait.nextRound(), check)) {
+          drain = null;
+          await(tickets.change(one, LockQueue::drained));
+        }
+        if (drain == null && services.waits().await(ticket.granted, wait.nextRound())) {
+          return true;
+        }
+        check.run();
+        await(tickets.change(one, (queue, _) -> queue));
+        if (ticket.granted.isDone()) {
+          return true;
+        }
+        if (removeDead(ticket.name(), ticket.blockers())) {
+          continue;
+        }
+        switch (report(ticket, wait, drain == null ? List.of() : drain.owners(), givesWay, check)) {
+          case WAIT -> {}
+          case PASS -> await(tickets.change(one, LockQueue::withFirst));
+          case GIVE_UP -> {
+            return ticket.granted.isDone();
+          }
+        }
+      }
+    }
+  }
+
+  private LockWait.Verdict report(
+      Ticket ticket,
+      LockWait wait,
+      List<LockAnswer.Owner> onFastPath,
+      boolean givesWay,
+      Runnable check) {
+    Map<NodeId, List<Claim>> blockers = new TreeMap<>();
+    for (Claim claim : ticket.blockers()) {
+      // A waiter in the same mode has this one's blockers, and a long queue would give many edges.
+      if (claim.isGranted() || claim.mode() != ticket.claim.mode()) {
+        blockers.computeIfAbsent(claim.node(), _ -> new ArrayList<>()).add(claim);
+      }
+    }
+    List<LockAnswer.Owner> holders = new ArrayList<>(onFastPath);
+    List<LockAnswer.Owner> ahead = new ArrayList<>();
+    manager
+        .gateways
+        .ask(
+            blockers.keySet(),
+            node -> identify(ticket.name(), requireNonNull(blockers.get(node))),
+            check)
+        .forEach((node, answer) -> {
+          List<Claim> claims = requireNonNull(blockers.get(node));
+          for (int i = 0; i < claims.size(); i++) {
+            (claims.get(i).isGranted() ? holders : ahead)
+                .addAll(answer.getEntries(i).getOwnersList());
+          }
+        });
+    return wait.report(holders, ahead, givesWay);
+  }
+
+  private static LockCall identify(LockName name, List<Claim> claims) {
+    return LockCall.newBuilder()
+        .setIdentify(
+            LockCall.Identify.newBuilder()
+                .addAllClaims(Each.map(claims, it -> LockCodec.keyed(name, it))))
+        .build();
+  }
+
+  private boolean removeDead(LockName name, List<Claim> claims) {
+    List<Claim> dead = manager.gateways.dead(claims);
+    await(tickets.remove(name, dead));
+    return !dead.isEmpty();
+  }
+
+  private void await(CompletableFuture<Void> done) {
+    while (!done.isDone() && !services.waits().await(done, Waits.SLICE)) {
+      check();
+    }
+  }
+
+  /// A gateway that does not answer may hold the lock, so the wait for it obeys `lock_timeout`.
+  private void checkBeforeWait() {
+    check();
+    LockWait.requireInTime(holder.client, services.nanos() - sinceNanos);
+  }
+
+  void check() {
+    holder.client.checkCancelled();
+    if (tickets.writer().isClosed()) {
+      throw Waits.stopping();
+    }
+    lease.requireUsable(services.nanos());
+  }
+}

@@ -1,0 +1,129 @@
+package io.massifdb.ddl.lock;
+
+import com.google.protobuf.ByteString;
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.lease.NodeLeases;
+import io.massifdb.ddl.lease.Waits;
+import io.massifdb.ddl.proto.LockProto.LockAnswer;
+import io.massifdb.ddl.proto.LockProto.LockCall;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/// Calls the nodes that hold a catalog lease, this one included. Thread-safe.
+final class Gateways {
+  /// The first byte of a call. Messages about the catalog share the channel and begin otherwise.
+  static final byte MARK = 4;
+
+  private static final long LIVENESS_NANOS = Duration.ofMillis(250).toNanos();
+
+  private final LockServices services;
+  private final NodeLeases leases;
+  private final Function<LockCall, LockAnswer> local;
+  private volatile Sighting lastSeen;
+
+  private record Sighting(Set<NodeId> live, long nanos) {}
+
+  Gateways(LockServices services, Function<LockCall, LockAnswer> local) {
+    this.services = services;
+    this.leases = new NodeLeases(new MetaEntries(services.sender()));
+    this.local = local;
+    this.lastSeen = new Sighting(Set.of(), services.nanos());
+  }
+
+  /// A node that is left out can commit nothing under the locks that it had before this call, and
+  /// reads the queues before it grants another. For that, the time is drawn before the leases are
+  /// read.
+  Set<NodeId> live() {
+    Timestamp now = services.now().get();
+    Set<NodeId> live = new TreeSet<>();
+    leases
+        .all()
+        .forEach((node, entry) -> {
+          if (entry.isAlive(now) && entry.knowsLockQueues()) {
+            live.add(node);
+          }
+        });
+    lastSeen = new Sighting(Set.copyOf(live), services.nanos());
+    return live;
+  }
+
+  /// Those of the claims whose node has lost its lease. It may miss a recent loss.
+  List<Claim> dead(List<Claim> claims) {
+    Sighting seen = lastSeen;
+    if (claims.isEmpty()
+        || (services.nanos() - seen.nanos() < LIVENESS_NANOS
+            && Each.all(claims, it -> seen.live().contains(it.node())))) {
+      return List.of();
+    }
+    Set<NodeId> live = live();
+    return Each.filter(claims, it -> !live.contains(it.node()));
+  }
+
+  /// Returns the answers that came in time.
+  Map<NodeId, LockAnswer> ask(
+      Set<NodeId> nodes, Function<NodeId, LockCall> call, Runnable cancelled) {
+    Map<NodeId, CompletableFuture<byte[]>> sent = new TreeMap<>();
+    Map<NodeId, LockAnswer> answers = new TreeMap<>();
+    nodes.stream()
+        .filter(it -> !it.equals(services.self()))
+        .forEach(it -> sent.put(it, send(it, call.apply(it))));
+    if (nodes.contains(services.self())) {
+      answers.put(services.self(), local.apply(call.apply(services.self())));
+    }
+    sent.forEach((node, reply) -> {
+      if (services.waits().await(reply, Waits.CALL, cancelled)
+          && !reply.isCompletedExceptionally()) {
+        answers.put(node, LockCodec.parse(LockAnswer.parser(), reply.join(), 0));
+      }
+    });
+    return answers;
+  }
+
+  /// A node that misses this takes its weak locks through the queue until its next sweep.
+  void lift(List<Ticket> tickets) {
+    Map<NodeId, LockCall.Lift.Builder> lifts = new TreeMap<>();
+    for (Ticket ticket : tickets) {
+      ticket.barred.forEach(node ->
+          lifts
+              .computeIfAbsent(node, _ -> LockCall.Lift.newBuilder())
+              .addClaims(LockCodec.keyed(ticket.name(), ticket.claim)));
+    }
+    lifts.forEach((node, lift) -> {
+      LockCall call =
+          LockCall.newBuilder()
+              .setLift(lift.setCatalogVersion(services.catalog().version()))
+              .build();
+      var _ = node.equals(services.self()) ? local.apply(call) : send(node, call);
+    });
+  }
+
+  /// A node that misses this finds the grant when it next reads the queue.
+  void tellGranted(NodeId node, LockName name, byte[] queue) {
+    var _ =
+        send(
+            node,
+            LockCall.newBuilder()
+                .setGranted(
+                    LockCall.Granted.newBuilder()
+                        .setKey(ByteString.copyFrom(name.key().bytes()))
+                        .setQueue(ByteString.copyFrom(queue)))
+                .build());
+  }
+
+  private CompletableFuture<byte[]> send(NodeId node, LockCall call) {
+    byte[] body = call.toByteArray();
+    return services
+        .peers()
+        .ask(node, ByteBuffer.allocate(1 + body.length).put(MARK).put(body).array(), Waits.CALL);
+  }
+}

@@ -1,0 +1,16 @@
+package io.massifdb.ddl.lock;
+
+import io.massifdb.ddl.lease.NodeLease;
+import java.util.List;
+/// A lock that an owner has.
+///
+/// @param catalogVersion under which the owner began to use the object
+/// @param ticket null for a lock of the fast path
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+record Hold(LockRequest request, NodeLease lease, long catalogVersion, @Nullable Ticket ticket) {
+  static List<Ticket> tickets(List<Hold> holds) {
+    return holds.stream().flatMap(it -> Stream.ofNullable(it.ticket())).toList();
+  }
+}

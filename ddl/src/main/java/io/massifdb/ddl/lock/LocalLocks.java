@@ -1,0 +1,188 @@
+package io.massifdb.ddl.lock;
+
+import io.massifdb.ddl.proto.LockProto.LockCall;
+import io.massifdb.kvapi.NodeId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The locks that a gateway's owners hold, and the fast path by which they take weak ones.
+///
+/// A strong claim raises a barrier here, which sends conflicting requests to the lock's queue. So
+/// once no fast-path lock is in the claim's way, none will be. Thread-safe.
+final class LocalLocks {
+  private final NodeId self;
+  private final ReentrantLock mutex = new ReentrantLock();
+  private final Map<Integer, Holder> holders = new LinkedHashMap<>();
+  private final Map<LockName, Map<Claim.Id, Claim>> barriers = new LinkedHashMap<>();
+
+  /// For a table, the version below which the node has said that nobody uses it.
+  private final Map<Long, Long> settled = new ConcurrentHashMap<>();
+
+  private @Nullable CompletableFuture<Void> released;
+
+  LocalLocks(NodeId self) {
+    this.self = self;
+  }
+
+  /// False if the request must go to the queue.
+  boolean tryFastPath(Holder holder, Hold hold) {
+    mutex.lock();
+    try {
+      if (!barriers.isEmpty() && isBarred(holder, hold.request())) {
+        return false;
+      }
+      add(holder, hold, false);
+      return true;
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  /// An owner passes a barrier that waits for it anyway.
+  private boolean isBarred(Holder holder, LockRequest request) {
+    return barriers.getOrDefault(request.name(), Map.of()).values().stream()
+        .anyMatch(it ->
+            it.mode().conflictsWith(request.mode())
+                && !owns(holder, it.node(), it.owner())
+                && !holder.holdsUp(request.name(), it));
+  }
+
+  private boolean owns(Holder holder, NodeId node, int owner) {
+    return holder.number == owner && node.equals(self);
+  }
+
+  void add(Holder holder, Hold hold, boolean ofSession) {
+    mutex.lock();
+    try {
+      register(holder);
+      (ofSession ? holder.ofSession : holder.ofTransaction).put(hold.request(), hold);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  void register(Holder holder) {
+    if (!holder.registered) {
+      holder.registered = true;
+      run(() -> holders.put(holder.number, holder));
+    }
+  }
+
+  void deregister(Holder holder) {
+    holder.registered = false;
+    release(() -> holders.remove(holder.number));
+  }
+
+  /// Removes locks, and wakes who waits for that.
+  void release(Runnable removal) {
+    CompletableFuture<Void> waiting;
+    mutex.lock();
+    try {
+      removal.run();
+      waiting = released;
+      released = null;
+    } finally {
+      mutex.unlock();
+    }
+    if (waiting != null) {
+      waiting.complete(null);
+    }
+  }
+
+  CompletableFuture<Void> nextRelease() {
+    return get(() -> {
+      if (released == null) {
+        released = new CompletableFuture<>();
+      }
+      return released;
+    });
+  }
+
+  void raise(LockName name, Claim claim) {
+    run(() -> barriers.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(claim.id(), claim));
+  }
+
+  /// The owners whose fast-path locks conflict with the claim.
+  List<Holder> inTheWay(LockName name, Claim claim) {
+    return holders(it -> !owns(it, claim.node(), claim.owner()) && it.holdsUp(name, claim));
+  }
+
+  void lift(LockName name, Claim.Id id) {
+    run(() -> {
+      Map<Claim.Id, Claim> raised = barriers.get(name);
+      if (raised != null && raised.remove(id) != null && raised.isEmpty()) {
+        barriers.remove(name);
+      }
+    });
+  }
+
+  Map<Claim.Id, LockName> barriers() {
+    Map<Claim.Id, LockName> all = new LinkedHashMap<>();
+    run(() -> barriers.forEach((name, claims) -> claims.keySet().forEach(id -> all.put(id, name))));
+    return all;
+  }
+
+  /// If there is none, the table is settled at the version from now on.
+  List<Holder> olderUsers(LockCall.Older asked) {
+    return get(() -> {
+      List<Holder> users =
+          holders(
+              it -> !owns(it, new NodeId(asked.getNode()), asked.getOwner()) && isOlder(it, asked));
+      if (users.isEmpty()) {
+        settled.merge(asked.getTable(), asked.getCatalogVersion(), Math::max);
+      }
+      return users;
+    });
+  }
+
+  private static boolean isOlder(Holder holder, LockCall.Older asked) {
+    Holder.Pin pin = holder.pin;
+    return (pin != null
+            && pin.databaseId() == asked.getDatabase()
+            && pin.catalogVersion() < asked.getCatalogVersion()
+            && !pin.lease().hasEnded())
+        || holder.hasWeak(
+            LockName.object(asked.getTable()),
+            it ->
+                it.catalogVersion() < asked.getCatalogVersion()
+                    && (asked.getReaders() || it.request().mode() == LockMode.ROW_EXCLUSIVE));
+  }
+
+  long settledVersion(long tableId) {
+    return settled.getOrDefault(tableId, 0L);
+  }
+
+  List<Holder> numbered(int number) {
+    return get(() -> Stream.ofNullable(holders.get(number)).toList());
+  }
+
+  List<Holder> holders(Predicate<Holder> test) {
+    return get(() -> holders.values().stream().filter(test).toList());
+  }
+
+  <T> T get(Supplier<T> read) {
+    mutex.lock();
+    try {
+      return read.get();
+    } finally {
+      mutex.unlock();
+    }
+  }
+
+  private void run(Runnable change) {
+    mutex.lock();
+    try {
+      change.run();
+    } finally {
+      mutex.unlock();
+    }
+  }
+}

@@ -1,0 +1,179 @@
+package io.massifdb.ddl.lock;
+
+import io.massifdb.ddl.lease.NodeLease;
+import io.massifdb.ddl.lease.Waits;
+import io.massifdb.ddl.proto.LockProto.LockAnswer;
+import io.massifdb.ddl.proto.LockProto.LockCall;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A node's part in the locks of the cluster. Thread-safe.
+///
+/// Each lock has a [LockQueue] in the system range, so it survives the failure of any node but its
+/// holder's. The weak modes of queries and DML skip the queue ([LocalLocks]). Every lock lasts as
+/// long as its node's catalog lease, and its holder commits only before that ends.
+public final class LockManager implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LockManager.class);
+  private static final int ADVISORY_MAX = 200_000;
+
+  final LockServices services;
+  final LocalLocks local;
+  final Gateways gateways;
+  final Tickets tickets;
+  final LockSweeper sweeper;
+
+  /// Sessions are numbered by their process ids, and other owners below zero.
+  private final AtomicInteger lastOwner = new AtomicInteger();
+
+  private final AtomicBoolean sweeping = new AtomicBoolean();
+  private volatile Clock.Timer lapse = () -> {};
+
+  public LockManager(LockServices services) {
+    this.services = services;
+    this.local = new LocalLocks(services.self());
+    this.gateways = new Gateways(services, this::answer);
+    this.tickets = new Tickets(services, gateways);
+    this.sweeper = new LockSweeper(this);
+  }
+
+  public LockOwner ownerFor(int processId, LockClient session) {
+    return new LockOwner(this, processId, session);
+  }
+
+  public LockOwner ownerFor(LockClient job) {
+    return new LockOwner(this, newOwnerNumber(), job);
+  }
+
+  int newOwnerNumber() {
+    return lastOwner.decrementAndGet();
+  }
+
+  /// Below this version of the catalog nobody may begin to use the table's indexes: a job relies on
+  /// it.
+  public long settledVersion(long tableId) {
+    return local.settledVersion(tableId);
+  }
+
+  void requireRoom(LockRequest request) {
+    if (request.name().isAdvisory() && tickets.size() >= ADVISORY_MAX) {
+      throw new SqlException(SqlState.OUT_OF_MEMORY, "too many advisory locks")
+          .withDetail("The sessions of a node may hold " + ADVISORY_MAX + " locks.");
+    }
+  }
+
+  /// The client may next tell another to try the lock, so this waits a while for the release.
+  void withdraw(List<Ticket> withdrawn) {
+    if (withdrawn.isEmpty()) {
+      return;
+    }
+    CompletableFuture<Void> done = tickets.withdraw(withdrawn);
+    if (!tickets.writer().isClosed()
+        && Each.any(
+            withdrawn,
+            it ->
+                (it.name().isAdvisory() || it.name().hasFastPath())
+                    && it.queue.find(it.claim.id()) != null)) {
+      try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+        var _ = services.waits().clock().await(done, Waits.PATIENCE);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  // ---- the node's lease
+
+  public boolean isStarted() {
+    return tickets.incarnation() != 0;
+  }
+
+  /// Called before the process writes its first lease.
+  public void start(Timestamp drawn, Timestamp earlierLeaseEnd) {
+    sweeper.start(earlierLeaseEnd);
+    tickets.start(drawn);
+  }
+
+  /// Called when the node has written a lease after a gap, before it loads the catalog.
+  public void rejoin() {
+    sweeper.rejoin();
+  }
+
+  /// @param now was drawn before the node last loaded the catalog
+  public void renewed(Timestamp now, long usableUntilNanos, boolean unbroken) {
+    lapse.cancel();
+    lapse =
+        services
+            .waits()
+            .clock()
+            .schedule(
+                Duration.ofNanos(Math.max(0, usableUntilNanos - services.nanos())),
+                () -> tellHolders(_ -> true));
+    if (!unbroken) {
+      tellHolders(NodeLease::hasEnded);
+      sweeper.sweepLater();
+    }
+    sweeper.reached(now);
+    // A long sweep must not delay the next renewal.
+    if (sweeping.compareAndSet(false, true)) {
+      services.scheduler().spawn("lock-sweep", this::sweep);
+    }
+  }
+
+  private void sweep() {
+    try {
+      sweeper.sweep();
+    } catch (RuntimeException e) {
+      LOG.debug("lock queues not swept", e);
+    } finally {
+      sweeping.set(false);
+    }
+  }
+
+  private void tellHolders(Predicate<NodeLease> lost) {
+    for (Holder holder :
+        local.holders(it ->
+            it.number >= 0
+                && it.all()
+                    .anyMatch(
+                        hold -> hold.request().name().isAdvisory() && lost.test(hold.lease())))) {
+      LOG.warn(
+          "session {} ends: the node could not renew the lease of its advisory locks",
+          holder.number);
+      holder.client.lostLocks();
+    }
+  }
+
+  @Override
+  public void close() {
+    lapse.cancel();
+    tickets.writer().close();
+  }
+
+  // ---- calls of other gateways
+
+  public static boolean isCall(byte[] message) {
+    return message.length > 0 && message[0] == Gateways.MARK;
+  }
+
+  /// Blocks.
+  public byte[] serve(byte[] message) {
+    return answer(LockCodec.parse(LockCall.parser(), message, 1)).toByteArray();
+  }
+
+  private LockAnswer answer(LockCall call) {
+    return new LockCalls(this).answer(call);
+  }
+}

@@ -1,0 +1,52 @@
+package io.massifdb.ddl.lock;
+
+import java.util.List;
+
+/// PostgreSQL's eight lock modes, from the weakest. Their names are stored and sent.
+
+public enum LockMode {
+  ACCESS_SHARE("AccessShareLock", ".......X"),
+  ROW_SHARE("RowShareLock", "......XX"),
+  ROW_EXCLUSIVE("RowExclusiveLock", "....XXXX"),
+  SHARE_UPDATE_EXCLUSIVE("ShareUpdateExclusiveLock", "...XXXXX"),
+  SHARE("ShareLock", "..XX.XXX"),
+  SHARE_ROW_EXCLUSIVE("ShareRowExclusiveLock", "..XXXXXX"),
+  EXCLUSIVE("ExclusiveLock", ".XXXXXXX"),
+  ACCESS_EXCLUSIVE("AccessExclusiveLock", "XXXXXXXX");
+
+  static final List<LockMode> ALL = List.of(values());
+
+  private final String text;
+  private final String conflicts;
+
+  LockMode(String text, String conflicts) {
+    this.text = text;
+    this.conflicts = conflicts;
+  }
+
+  /// The name in `pg_locks`.
+  public String text() {
+    return text;
+  }
+
+  @SuppressWarnings("EnumOrdinal") // The table above has a column for each mode.
+  public boolean conflictsWith(LockMode other) {
+    return conflicts.charAt(other.ordinal()) == 'X';
+  }
+
+  /// The modes of queries and DML, no two of which conflict.
+  public boolean isWeak() {
+    return compareTo(ROW_EXCLUSIVE) <= 0;
+  }
+
+  /// The modes that conflict with a weak one. Each keeps writers away.
+  public boolean isStrong() {
+    return conflictsWith(ROW_EXCLUSIVE);
+  }
+
+  /// The weakest mode that keeps away all that either of the two does.
+  public LockMode with(LockMode other) {
+    LockMode higher = compareTo(other) >= 0 ? this : other;
+    return higher == SHARE && conflictsWith(other) ? SHARE_ROW_EXCLUSIVE : higher;
+  }
+}

@@ -1,0 +1,93 @@
+package io.massifdb.ddl.lock;
+
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.Key;
+/// What a lock is on.
+///
+/// @param scope the database of an advisory lock, or the object within which a name is unique
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.UUID;
+
+public record LockName(Kind kind, long scope, long id) {
+  public enum Kind {
+    /// A table, a view or another object of the catalog.
+    OBJECT(1),
+    /// The list of a table's partitions, on which a transaction with one snapshot relies.
+    PARTITIONS(2),
+    /// An object's descriptor, which one transaction changes at a time.
+    DEFINITION(3),
+    /// The hash of a name that a transaction gives to an object.
+    NAME(4),
+    ADVISORY(5),
+    /// An advisory lock on two numbers of 32 bits.
+    ADVISORY_PAIR(6);
+
+    private final int code;
+
+    Kind(int code) {
+      this.code = code;
+    }
+  }
+
+  /// The keys of the names that have a fast path.
+  static final KeySpan WITH_FAST_PATH =
+      new KeySpan(
+          CatalogKeys.LOCKS,
+          Keys.append(CatalogKeys.LOCKS, new byte[] {(byte) Kind.DEFINITION.code}));
+
+  public static LockName object(long id) {
+    return new LockName(Kind.OBJECT, 0, id);
+  }
+
+  public static LockName partitions(long tableId) {
+    return new LockName(Kind.PARTITIONS, 0, tableId);
+  }
+
+  public static LockName definition(long id) {
+    return new LockName(Kind.DEFINITION, 0, id);
+  }
+
+  public static LockName name(long scope, String name) {
+    return new LockName(
+        Kind.NAME,
+        scope,
+        UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits());
+  }
+
+  public static LockName advisory(long databaseId, boolean pair, long number) {
+    return new LockName(pair ? Kind.ADVISORY_PAIR : Kind.ADVISORY, databaseId, number);
+  }
+
+  public LockRequest in(LockMode mode) {
+    return new LockRequest(this, mode);
+  }
+
+  public boolean isAdvisory() {
+    return kind == Kind.ADVISORY || kind == Kind.ADVISORY_PAIR;
+  }
+
+  /// Whether queries and DML take this lock.
+  public boolean hasFastPath() {
+    return kind == Kind.OBJECT || kind == Kind.PARTITIONS;
+  }
+
+  /// Where the system range keeps the lock's queue.
+  public Key key() {
+    return Keys.append(
+        CatalogKeys.LOCKS,
+        ByteBuffer.allocate(17).put((byte) kind.code).putLong(scope).putLong(id).array());
+  }
+
+  public static LockName of(Key key) {
+    ByteBuffer rest = ByteBuffer.wrap(key.bytes()).position(CatalogKeys.LOCKS.length());
+    int code = rest.get();
+    return new LockName(
+        Arrays.stream(Kind.values()).filter(it -> it.code == code).findFirst().orElseThrow(),
+        rest.getLong(),
+        rest.getLong());
+  }
+}

@@ -1,0 +1,129 @@
+package io.massifdb.ddl.lock;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
+/// Repairs what lost messages, unknown outcomes and restarts leave behind, and keeps the locks of
+/// transactions that may yet commit. Thread-safe.
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+
+final class LockSweeper {
+  /// A write can arrive late and bring a withdrawn claim back, so sweeps go on for a while after
+  /// the last.
+  private static final int SWEEPS_AFTER_WRITE = 20;
+
+  private final LockManager manager;
+  private final MetaEntries entries;
+  private final Queue<Kept> kept = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger sweepsLeft = new AtomicInteger();
+  private volatile Timestamp present = Timestamp.ZERO;
+
+  /// Until then the node's earlier process may have a commit on its way.
+  private volatile Timestamp earlierLeaseEnd = Timestamp.ZERO;
+
+  private long seenActivity;
+
+  private record Kept(Holder holder, List<Ticket> tickets, Timestamp until) {}
+
+  LockSweeper(LockManager manager) {
+    this.manager = manager;
+    this.entries = new MetaEntries(manager.services.sender());
+  }
+
+  void start(Timestamp end) {
+    earlierLeaseEnd = end;
+  }
+
+  /// The node had no lease, so strong claims were granted without asking it.
+  void rejoin() {
+    forEachQueue(
+        LockName.WITH_FAST_PATH,
+        (name, queue) ->
+            queue.claims().stream()
+                .filter(it -> it.mode().isStrong())
+                .forEach(it -> manager.local.raise(name, foreignIfEarlier(it))));
+    sweepLater();
+  }
+
+  /// A restarted node numbers its owners anew, and none of them may take an old claim for its own.
+  private Claim foreignIfEarlier(Claim claim) {
+    return claim.id().incarnation() == manager.tickets.incarnation()
+        ? claim
+        : new Claim(claim.id(), claim.node(), Integer.MIN_VALUE, claim.mode(), claim.state());
+  }
+
+  void sweepLater() {
+    sweepsLeft.accumulateAndGet(1, Math::max);
+  }
+
+  /// The node's catalog has all that committed before this time.
+  void reached(Timestamp now) {
+    present = now;
+  }
+
+  boolean hasPassed(Timestamp time) {
+    return !present.isBefore(time);
+  }
+
+  void keepUntil(List<Hold> holds, Timestamp until) {
+    Holder holder = new Holder(manager.newOwnerNumber(), () -> {});
+    holds.forEach(it -> manager.local.add(holder, it, false));
+    kept.add(new Kept(holder, Hold.tickets(holds), until));
+  }
+
+  /// Called by one thread at a time. A node that takes no strong or advisory locks sends nothing.
+  void sweep() {
+    for (Kept each : List.copyOf(kept)) {
+      if (hasPassed(each.until())) {
+        kept.remove(each);
+        manager.local.deregister(each.holder());
+        var _ = manager.tickets.withdraw(each.tickets());
+      }
+    }
+    if (seenActivity != manager.tickets.activity()) {
+      seenActivity = manager.tickets.activity();
+      sweepsLeft.set(SWEEPS_AFTER_WRITE);
+    }
+    // A claim is stored before its barrier is raised, so one that the scan misses is gone.
+    Map<Claim.Id, LockName> stale = manager.local.barriers();
+    if (sweepsLeft.get() == 0 && stale.isEmpty()) {
+      return;
+    }
+    boolean earlierHasEnded = hasPassed(earlierLeaseEnd);
+    forEachQueue(
+        KeySpan.prefix(CatalogKeys.LOCKS),
+        (name, queue) -> {
+          queue.claims().forEach(it -> stale.remove(it.id()));
+          var _ =
+              manager.tickets.remove(
+                  name, Each.filter(queue.claims(), it -> isOrphan(it, earlierHasEnded)));
+          var _ = manager.tickets.remove(name, manager.gateways.dead(queue.claims()));
+        });
+    if (!stale.isEmpty()) {
+      var _ = manager.services.catalog().loadNewest();
+      stale.forEach((id, name) -> manager.local.lift(name, id));
+    }
+    if (earlierHasEnded) {
+      sweepsLeft.updateAndGet(left -> Math.max(0, left - 1));
+    }
+  }
+
+  private boolean isOrphan(Claim claim, boolean earlierHasEnded) {
+    return claim.node().equals(manager.services.self())
+        && (claim.id().incarnation() == manager.tickets.incarnation()
+            ? !manager.tickets.isLive(claim)
+            : earlierHasEnded);
+  }
+
+  private void forEachQueue(KeySpan span, BiConsumer<LockName, LockQueue> action) {
+    entries.forEach(
+        span, pair -> action.accept(LockName.of(pair.key()), LockCodec.queue(pair.value())));
+  }
+}

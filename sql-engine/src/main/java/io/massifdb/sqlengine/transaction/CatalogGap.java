@@ -1,0 +1,89 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionConstraint;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.ChangedTables;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.expression.collect.Each;
+import java.util.Map;
+/// Decides whether a transaction may begin to use an object under its own catalog, although the
+/// node has a newer one.
+///
+/// @param settled for a table, the version below which an index job no longer waits for its users
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
+
+record CatalogGap(CatalogSnapshot used, CatalogSnapshot newest, LongUnaryOperator settled) {
+  boolean permits(LockRequest lock) {
+    long id = lock.name().id();
+    if (!lock.name().hasFastPath()
+        || !(used.relation(id).orElse(null) instanceof TableDescriptor old)) {
+      return true;
+    }
+    TableDescriptor table = newest.table(id).orElse(null);
+    boolean isAwaited = used.version() >= settled.applyAsLong(id);
+    return table != null
+        && readsAlike(old, table)
+        && Each.all(old.publicIndexes(), it -> step(table, it) >= (isAwaited ? 2 : 3))
+        && (lock.mode() != LockMode.ROW_EXCLUSIVE
+            || (writesAlike(old, table) && indexGap(old, table) <= (isAwaited ? 1 : 0)));
+  }
+
+  private static boolean readsAlike(TableDescriptor old, TableDescriptor table) {
+    return ChangedTables.hasSameRows(old, table)
+        && old.name().equals(table.name())
+        && old.schemaId() == table.schemaId()
+        && Objects.equals(old.viewSql(), table.viewSql())
+        && old.properties().security().equals(table.properties().security())
+        && old.partitioning().routesAs(table.partitioning());
+  }
+
+  /// Writers keep a constraint whether it is validated or not.
+  private boolean writesAlike(TableDescriptor old, TableDescriptor table) {
+    return old.triggers().equals(table.triggers())
+        && old.properties().checkOption() == table.properties().checkOption()
+        && Set.copyOf(Each.map(old.checks(), CheckConstraint::expressionSql))
+            .equals(Set.copyOf(Each.map(table.checks(), CheckConstraint::expressionSql)))
+        && foreignKeys(used, old).equals(foreignKeys(newest, table))
+        && Objects.equals(PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table));
+  }
+
+  /// The keys from and to the table and its ancestors.
+  private static Map<Long, ForeignKey.Timing> foreignKeys(
+      CatalogSnapshot catalog, TableDescriptor table) {
+    Map<Long, ForeignKey.Timing> keys = new TreeMap<>();
+    for (TableDescriptor each : PartitionTree.lineage(catalog, table)) {
+      Stream.concat(
+              each.foreignKeys().stream(),
+              catalog.referencing(each.id()).stream()
+                  .flatMap(it -> it.foreignKeys().stream())
+                  .filter(it -> it.referencedTableId() == each.id()))
+          .forEach(it -> keys.put(it.oid(), it.timing()));
+    }
+    return keys;
+  }
+
+  private static int indexGap(TableDescriptor old, TableDescriptor table) {
+    return Stream.concat(old.indexes().stream(), table.indexes().stream())
+        .mapToInt(it -> Math.abs(step(old, it) - step(table, it)))
+        .max()
+        .orElse(0);
+  }
+
+  /// How far the index is in this version of the table: 0 if absent, 2 if written, 3 if public.
+  private static int step(TableDescriptor table, IndexDescriptor index) {
+    return table
+        .findIndex(index.id())
+        .map(it -> it.state().isPublic() ? 3 : it.state().isWritten() ? 2 : 1)
+        .orElse(0);
+  }
+}

@@ -1,0 +1,207 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.lease.CatalogLease;
+/// Takes the locks of a session's statements, and makes sure that each statement runs under a
+/// catalog that fits what it has locked. Confined to the session's thread.
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.txnlayer.IsolationLevel;
+import java.util.List;
+import java.util.function.Predicate;
+
+public final class TransactionLocks {
+  private final CatalogStore store;
+  private final SessionTransaction transaction;
+  private final SessionLockClient client;
+  private final LockOwner owner;
+  private final OlderNodeFences fences;
+  private Runnable afterRelease = () -> {};
+
+  /// So many locks outlive their transaction for now.
+  private int retained;
+
+  TransactionLocks(CatalogStore store, SessionTransaction transaction, int processId) {
+    this.store = store;
+    this.transaction = transaction;
+    this.client = new SessionLockClient(transaction);
+    this.owner = store.locks().ownerFor(processId, client);
+    this.fences = new OlderNodeFences(store, transaction);
+  }
+
+  public SessionLockClient client() {
+    return client;
+  }
+
+  public LockOwner owner() {
+    return owner;
+  }
+
+  /// Takes the locks of a plan. False if the catalog has moved, so that it must be planned again.
+  public boolean admit(PlannedStatement plan) {
+    return admit(locksOf(plan), true);
+  }
+
+  public boolean admit(List<LockRequest> locks, boolean waits) {
+    return take(locks, waits, !transaction.schema().isInDdl());
+  }
+
+  /// For a plan that cannot be made again; 40001 if it is outdated.
+  public void require(PlannedStatement plan) {
+    require(locksOf(plan));
+    transaction.shown().uses(plan.locks().tables());
+  }
+
+  public void require(List<LockRequest> locks) {
+    var _ = take(locks, true, false);
+  }
+
+  /// A transaction with one snapshot would miss the conflicts in a partition that is attached
+  /// meanwhile.
+  private List<LockRequest> locksOf(PlannedStatement plan) {
+    boolean validates =
+        transaction.isolation() != IsolationLevel.READ_COMMITTED
+            && !transaction.isReadOnly()
+            && (!plan.readOnly() || transaction.inBlock());
+    return validates ? plan.locks().withPartitionLists() : plan.locks().tables();
+  }
+
+  private boolean take(List<LockRequest> asked, boolean waits, boolean mayMove) {
+    List<LockRequest> locks =
+        transaction.readsPast() ? Each.filter(asked, it -> it.mode().isStrong()) : asked;
+    if (locks.isEmpty() || (holdsAll(locks) && !store.needsFences())) {
+      return true;
+    }
+    int mark = owner.mark();
+    CatalogLease lease = acquire(locks, waits);
+    try {
+      if (store.needsFences()) {
+        fences.repeat(locks, lease, waits);
+      }
+      CatalogSnapshot newest = store.latest();
+      if (newest.version() == lease.snapshot().version()
+          || transaction.readsPast()
+          || owner.mark() == mark) {
+        return true;
+      }
+      if (mayMove && transaction.schema().movesFreely() && transaction.schema().tryToMove()) {
+        return false;
+      }
+      CatalogGap gap = new CatalogGap(lease.snapshot(), newest, store.locks()::settledVersion);
+      for (LockRequest lock : owner.since(mark)) {
+        if (!gap.permits(lock)) {
+          throw new StaleCatalogException(
+              "a table was changed by another transaction", lock.name().id());
+        }
+      }
+      return true;
+    } catch (StaleCatalogException e) {
+      if (mayMove && transaction.schema().tryToMove()) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  private boolean holdsAll(List<LockRequest> locks) {
+    for (int i = 0; i < locks.size(); i++) {
+      if (!owner.holds(locks.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private CatalogLease acquire(List<LockRequest> locks, boolean waits) {
+    CatalogLease lease = usableLease();
+    long queued = owner.queuedInAll();
+    LockRequest refused = owner.lock(locks, lease, waits);
+    if (refused != null) {
+      throw new SqlException(
+          SqlState.LOCK_NOT_AVAILABLE,
+          "could not obtain lock on relation"
+              + transaction
+                  .catalog()
+                  .relation(refused.name().id())
+                  .map(it -> " \"" + it.name() + "\"")
+                  .orElse(""));
+    }
+    if (owner.queuedInAll() > queued) {
+      transaction.shown().uses(locks);
+      transaction.endReadAhead();
+    }
+    return lease;
+  }
+
+  CatalogLease usableLease() {
+    CatalogLease lease = transaction.schema().heldLease();
+    store.requireUsable(lease);
+    return lease;
+  }
+
+  boolean servesOlderNodes() {
+    return store.needsFences();
+  }
+
+  Timestamp limit(CatalogLease lease) {
+    return Timestamp.min(lease.expiry(), Timestamp.min(fences.deadline(), owner.limit()));
+  }
+
+  /// A transaction that has written nothing must also learn that its locks went to others.
+  void beforeCommit() {
+    if (owner.hasQueuedLocks()) {
+      var _ = usableLease();
+    }
+  }
+
+  /// The locks stay beyond the transaction's end, until [#releaseRetained].
+  void retain() {
+    retained = owner.mark();
+  }
+
+  List<TableFence> handOverFences() {
+    return fences.handOver();
+  }
+
+  /// Releases the retained locks that are not wanted any more.
+  public void releaseRetained(Predicate<LockRequest> unwanted) {
+    owner.release(Each.filter(owner.since(0), unwanted));
+    retain();
+    afterRelease.run();
+  }
+
+  /// The retained locks become those of the next transaction.
+  void passOn() {
+    retained = 0;
+  }
+
+  void afterRelease(Runnable action) {
+    afterRelease = action;
+  }
+
+  void releaseTo(int mark) {
+    owner.releaseTo(Math.max(mark, retained));
+    afterRelease.run();
+  }
+
+  void releaseAll() {
+    fences.release();
+    owner.unpin();
+    releaseTo(0);
+  }
+
+  /// The transaction may yet commit, so what it holds stays until it cannot any more.
+  void abandon(CatalogLease lease) {
+    lease.abandon();
+    owner.abandon(lease.expiry());
+    fences.handOver().forEach(store::forsake);
+  }
+}
