@@ -3,12 +3,14 @@ package io.massifdb.distribution;
 import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.Locality;
+import io.massifdb.server.command.IsolationOption;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.shell.Shell;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import io.massifdb.sqllogictest.fuzz.Fuzz;
 import java.io.IOException;
 import java.io.InputStream;
@@ -66,6 +68,8 @@ public final class Demo implements Callable<Integer> {
   @Option(names = "-e", paramLabel = "SQL", description = "execute, print and exit")
   private List<String> statements = new ArrayList<>();
 
+  @Mixin private IsolationOption isolation = new IsolationOption();
+
   @Mixin private MemoryOptions memory = new MemoryOptions();
 
   /** For the training run of the start-up cache: the milliseconds that each load runs. */
@@ -102,6 +106,9 @@ public final class Demo implements Callable<Integer> {
     ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
     try (DemoCluster demo = DemoCluster.start(places, sqlPort, httpPort, data, budget)) {
       String url = demo.url();
+      if (isolation.level().isPresent()) {
+        setIsolation(url, isolation.level().get());
+      }
       loadSample(url);
       if (!statements.isEmpty()) {
         int outcome = Shell.run(shellArguments(url));
@@ -184,6 +191,13 @@ public final class Demo implements Callable<Integer> {
             cluster.nodes().getFirst().httpAddress(),
             url,
             cluster.sqlPort(0));
+  }
+
+  private static void setIsolation(String url, String level) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url, "massif", "");
+        Statement statement = connection.createStatement()) {
+      var _ = statement.execute(DefaultIsolation.statement(level));
+    }
   }
 
   /** Once: a kept cluster has the tables already. */

@@ -59,10 +59,52 @@ class UrlOptionsTest {
   }
 
   @Test
+  void theDefaultIsolationHoldsOnAllNodesAndIsKept(@TempDir Path folder) throws SQLException {
+    String url = "jdbc:massif:embedded:file:" + folder;
+    String show = "SHOW transaction_isolation";
+    try (EmbeddedDatabase db =
+        EmbeddedDatabase.open(url + "?nodes=3&defaultIsolation=read-committed")) {
+      db.restart(3);
+      for (int node = 1; node <= 3; node++) {
+        assertThat(query(url + "?node=" + node, "RESET ALL", show)).isEqualTo("read committed");
+      }
+      assertThatThrownBy(() -> query(url + "?defaultIsolation=serializable", show))
+          .hasMessageContaining("already open with defaultIsolation=read-committed");
+    }
+    assertThat(query(url, show)).isEqualTo("read committed");
+    String ofDatabase = "ALTER DATABASE massif SET default_transaction_isolation = serializable";
+    try (var _ = EmbeddedDatabase.open(url + "?defaultIsolation=repeatable-read")) {
+      assertThat(query(url, ofDatabase, show)).isEqualTo("repeatable read");
+      assertThat(query(url, show)).isEqualTo("serializable");
+    }
+  }
+
+  @Test
+  void aConflictNamesTheOptionForTheDefaultIsolation() throws SQLException {
+    String url = MEM + "hint";
+    try (Connection late = DriverManager.getConnection(url);
+        Statement statement = late.createStatement()) {
+      statement.execute("CREATE TABLE t AS SELECT 1 AS n");
+      late.setAutoCommit(false);
+      statement.execute("SELECT n FROM t");
+      assertThat(query(url, "UPDATE t SET n = 2 RETURNING n")).isEqualTo("2");
+      assertThatThrownBy(
+              () -> {
+                statement.execute("UPDATE t SET n = 3");
+                late.commit();
+              })
+          .hasFieldOrPropertyWithValue("SQLState", "40001")
+          .hasMessageContaining("--default-isolation read-committed");
+    }
+  }
+
+  @Test
   void aMistakeIsNamed(@TempDir Path folder) throws Exception {
     Path latin = Files.writeString(folder.resolve("latin.sql"), "SELECT 'ü'", ISO_8859_1);
     Path open = Files.writeString(folder.resolve("open.sql"), "BEGIN; CREATE TABLE t (a int);");
     Map.of(
+            "defaultIsolation=snapshot",
+            "or read-committed, not 'snapshot'",
             "nodes=0",
             "must be from 1 to 9",
             "nodes=three",

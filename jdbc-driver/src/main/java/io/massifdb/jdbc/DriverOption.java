@@ -57,6 +57,11 @@ enum DriverOption {
       "",
       "Embedded only, short form localities: where the nodes stand, dealt to them in turn, as"
           + " zone=a:zone=b:region=eu,zone=c"),
+  DEFAULT_ISOLATION(
+      "massif.defaultIsolation",
+      "",
+      "Embedded only, short form defaultIsolation: serializable, repeatable-read or read-committed;"
+          + " by default that of the folder, else serializable"),
   NODE("massif.node", "", "Embedded only, short form node: the node to connect to while it runs"),
   KEEP_OPEN(
       "massif.keepOpen",

@@ -17,6 +17,7 @@ final class EmbeddedProperties {
       List.of(
           DriverOption.NODES,
           DriverOption.LOCALITIES,
+          DriverOption.DEFAULT_ISOLATION,
           DriverOption.NODE,
           DriverOption.KEEP_OPEN,
           DriverOption.INIT);
@@ -72,6 +73,18 @@ final class EmbeddedProperties {
       throw invalid("there is no node " + node + ": the embedded database has nodes=" + nodes);
     }
     return node;
+  }
+
+  /** A warning would be overlooked, and the application would run at a level it did not ask for. */
+  static void requireSameIsolation(Properties given, Properties atStart) throws SQLException {
+    String asked = given.getProperty(DriverOption.DEFAULT_ISOLATION.key);
+    String first = atStart.getProperty(DriverOption.DEFAULT_ISOLATION.key, "");
+    if (asked != null
+        && !asked.replaceAll("[-_]", " ").equalsIgnoreCase(first.replaceAll("[-_]", " "))) {
+      throw invalid(
+          "the embedded database is already open "
+              + (first.isEmpty() ? "without defaultIsolation" : "with defaultIsolation=" + first));
+    }
   }
 
   private static SQLException invalid(String message) {

@@ -296,7 +296,7 @@ final class SimulatedMachine {
         node.repairs().start();
       }
       if (initialise) {
-        node.completeInitialisation("");
+        node.completeInitialisation("", "");
       }
       node.awaitReady();
       node.awaitSettings();

@@ -52,8 +52,9 @@ public final class ClusterMessageCodec {
           message.setIdentify(Identify.newBuilder().setRpcAddress(address));
       case ClusterRequest.Bootstrap(String clusterId, var founders) ->
           message.setBootstrap(bootstrap(clusterId, founders));
-      case ClusterRequest.Initialise(String password) ->
-          message.setInitialise(Initialise.newBuilder().setPassword(password));
+      case ClusterRequest.Initialise(String password, String isolation) ->
+          message.setInitialise(
+              Initialise.newBuilder().setPassword(password).setDefaultIsolation(isolation));
       case ClusterRequest.Join(NodeDescriptor candidate) ->
           message.setJoin(
               Join.newBuilder()
@@ -94,7 +95,10 @@ public final class ClusterMessageCodec {
             new ClusterRequest.Bootstrap(
                 message.getBootstrap().getClusterId(),
                 members(message.getBootstrap().getMembersList()));
-        case INITIALISE -> new ClusterRequest.Initialise(message.getInitialise().getPassword());
+        case INITIALISE ->
+            new ClusterRequest.Initialise(
+                message.getInitialise().getPassword(),
+                message.getInitialise().getDefaultIsolation());
         case JOIN -> new ClusterRequest.Join(candidate(message.getJoin()));
         case CHECK_INIT -> new ClusterRequest.CheckInit();
         case STATUS -> new ClusterRequest.Status();
@@ -149,9 +153,12 @@ public final class ClusterMessageCodec {
                   .setAwaited(awaited));
       case ClusterReply.Bootstrapped _ ->
           message.setBootstrapped(Bootstrapped.getDefaultInstance());
-      case ClusterReply.Initialised(String clusterId, boolean already) ->
+      case ClusterReply.Initialised(String clusterId, boolean already, String isolation) ->
           message.setInitialised(
-              Initialised.newBuilder().setClusterId(clusterId).setAlready(already));
+              Initialised.newBuilder()
+                  .setClusterId(clusterId)
+                  .setAlready(already)
+                  .setDefaultIsolation(isolation));
       case ClusterReply.InitState(boolean initialised, List<String> missing) ->
           message.setInitState(
               InitState.newBuilder().setInitialised(initialised).addAllMissing(missing));
@@ -177,7 +184,9 @@ public final class ClusterMessageCodec {
         case BOOTSTRAPPED -> new ClusterReply.Bootstrapped();
         case INITIALISED ->
             new ClusterReply.Initialised(
-                message.getInitialised().getClusterId(), message.getInitialised().getAlready());
+                message.getInitialised().getClusterId(),
+                message.getInitialised().getAlready(),
+                message.getInitialised().getDefaultIsolation());
         case INIT_STATE ->
             new ClusterReply.InitState(
                 message.getInitState().getInitialised(),

@@ -24,7 +24,8 @@ public sealed interface ClusterReply {
   record Bootstrapped() implements ClusterReply {}
 
   /** {@code already}: an earlier request did it, and this one's password is not in effect. */
-  record Initialised(String clusterId, boolean already) implements ClusterReply {}
+  record Initialised(String clusterId, boolean already, String defaultIsolation)
+      implements ClusterReply {}
 
   /** {@code missing} says of each node that the cluster cannot be founded without what is wrong. */
   record InitState(boolean initialised, List<String> missing) implements ClusterReply {}

@@ -15,10 +15,10 @@ public sealed interface ClusterRequest {
   record Bootstrap(String clusterId, List<NodeDescriptor> founders) implements ClusterRequest {}
 
   /**
-   * Forms the cluster out of the nodes of the join list. {@code password} of the superuser; may be
-   * empty.
+   * Forms the cluster out of the nodes of the join list. {@code password} of the superuser and
+   * {@code defaultIsolation} may be empty.
    */
-  record Initialise(String password) implements ClusterRequest {}
+  record Initialise(String password, String defaultIsolation) implements ClusterRequest {}
 
   /** Asks what {@link Initialise} would have to wait for; changes nothing. */
   record CheckInit() implements ClusterRequest {}

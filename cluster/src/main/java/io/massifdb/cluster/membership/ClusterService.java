@@ -19,8 +19,13 @@ public interface ClusterService {
   /**
    * Writes the first catalog, with this password of the superuser, unless there is one. Blocks
    * until SQL is served.
+   *
+   * @param defaultIsolation of a new cluster; empty for the usual one
    */
-  void completeInitialisation(String password);
+  void completeInitialisation(String password, String defaultIsolation);
+
+  /** The cluster's default isolation level, as SQL spells it. */
+  String defaultIsolation();
 
   /** Whether this node has seen the first catalog. */
   boolean isInitialised();

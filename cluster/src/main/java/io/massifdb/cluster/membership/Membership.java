@@ -155,7 +155,8 @@ public final class Membership {
     return switch (request) {
       case ClusterRequest.Identify(String address) -> identify(address);
       case ClusterRequest.Bootstrap(var clusterId, var founders) -> bootstrap(clusterId, founders);
-      case ClusterRequest.Initialise(var password) -> initialise(password);
+      case ClusterRequest.Initialise(var password, var isolation) ->
+          initialise(password, isolation);
       case ClusterRequest.CheckInit _ -> checkInit();
       case ClusterRequest.Join(var candidate) -> admit(candidate);
       case ClusterRequest.Status _ -> service.isDone() ? service.join().status() : notRunning();
@@ -266,7 +267,7 @@ public final class Membership {
   /** As {@code massif init} at this node. Blocks. */
   public void initialiseHere(String password) {
     try {
-      if (initialise(password) instanceof ClusterReply.Refused(String message)) {
+      if (initialise(password, "") instanceof ClusterReply.Refused(String message)) {
         throw new IllegalStateException(message);
       }
     } catch (InterruptedException e) {
@@ -285,7 +286,7 @@ public final class Membership {
     return service.isDone() && service.join().isInitialised();
   }
 
-  private ClusterReply initialise(String password) throws InterruptedException {
+  private ClusterReply initialise(String password, String isolation) throws InterruptedException {
     boolean member = identity.isDone();
     boolean done = isInitialised();
     if (!member) {
@@ -298,13 +299,13 @@ public final class Membership {
     spreadBootstrap(own);
     // Only the first catalog takes a password. An init that was cut short may have left none.
     ClusterService running = service.join();
-    running.completeInitialisation(password);
+    running.completeInitialisation(password, isolation);
     if (!running.isInitialised()) {
       return new ClusterReply.Refused("the node is stopping");
     }
     boolean already =
         done || (password.isEmpty() ? member : !running.isSuperuserPassword(password));
-    return new ClusterReply.Initialised(own.clusterId(), already);
+    return new ClusterReply.Initialised(own.clusterId(), already, running.defaultIsolation());
   }
 
   /**

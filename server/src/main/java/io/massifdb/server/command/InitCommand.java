@@ -6,6 +6,7 @@ import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.server.command.config.DurationConverter;
 import io.massifdb.server.seam.SystemClock;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -43,6 +44,8 @@ public final class InitCommand implements Callable<Integer> {
 
   @Mixin private AdminConnection connection = new AdminConnection();
 
+  @Mixin private IsolationOption isolation = new IsolationOption();
+
   @Option(
       names = "--timeout",
       paramLabel = "DURATION",
@@ -72,18 +75,33 @@ public final class InitCommand implements Callable<Integer> {
     ClusterReply.Initialised reply = initialise(password);
     if (!reply.already()) {
       out.println("cluster " + reply.clusterId() + " is initialised");
-      return 0;
+    } else {
+      out.println("cluster " + reply.clusterId() + " was initialised before; nothing changed");
+      if (generated) {
+        out.println("the password above is not in effect: that of the earlier init is");
+      }
     }
-    out.println("cluster " + reply.clusterId() + " was initialised before; nothing changed");
-    if (generated) {
-      out.println("the password above is not in effect: that of the earlier init is");
-    }
+    isolation.level().ifPresent(level -> confirm(level, reply.defaultIsolation()));
     return 0;
+  }
+
+  private void confirm(String asked, String inEffect) {
+    if (!asked.equals(inEffect)) {
+      String reason =
+          inEffect.isEmpty()
+              ? "the node's release lacks it. After an upgrade, run "
+              : "the cluster's default is " + inEffect + ". To change it, run ";
+      throw new IllegalStateException(
+          "--default-isolation is not in effect: " + reason + DefaultIsolation.statement(asked));
+    }
+    commandLine().getOut().println("the default isolation level is " + inEffect);
   }
 
   private ClusterReply.Initialised initialise(String password) throws InterruptedException {
     try {
-      ClusterReply reply = connection.call(new ClusterRequest.Initialise(password), WORK);
+      ClusterReply reply =
+          connection.call(
+              new ClusterRequest.Initialise(password, isolation.level().orElse("")), WORK);
       if (reply instanceof ClusterReply.Initialised initialised) {
         return initialised;
       }

@@ -15,6 +15,7 @@ import io.massifdb.server.embedded.storage.ScratchStorage;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.sqlengine.session.Version;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -29,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Found by the driver through the service loader: makes an {@link InProcessCluster} of a URL. It
@@ -46,12 +48,14 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
     CompletableFuture<Void> warm = WarmUp.begin();
     List<NodeStorage> storages = new ArrayList<>();
     try {
+      String asked = properties.getProperty("massif.defaultIsolation");
+      String isolation = asked == null ? null : DefaultIsolation.ofOption(asked);
       switch (kind) {
         case "mem" -> openScratch(Integer.parseInt(properties.getProperty(NODES, "1")), storages);
         case "file" -> openFolder(new ClusterFolder(Path.of(location)), properties, storages);
         default -> throw new SQLException("unknown kind of embedded server: " + kind, "08001");
       }
-      EmbeddedServer server = start(storages, properties);
+      EmbeddedServer server = start(storages, properties, isolation);
       warm.join();
       return server;
     } catch (IOException | RuntimeException e) {
@@ -100,7 +104,8 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
   }
 
   /** All nodes are founders and are known beforehand, so they need no protocol to meet. */
-  private static EmbeddedServer start(List<NodeStorage> storages, Properties properties) {
+  private static EmbeddedServer start(
+      List<NodeStorage> storages, Properties properties, @Nullable String isolation) {
     int count = storages.size();
     List<Locality> places = Locality.dealt(properties.getProperty("massif.localities", ""), count);
     List<NodeDescriptor> members =
@@ -123,7 +128,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
       }
       slots.add(new NodeSlot(identity, members.get(i), storages.get(i), heapShare(count)));
     }
-    return InProcessCluster.start(slots, any.isEmpty());
+    return InProcessCluster.start(slots, any.isEmpty(), isolation);
   }
 
   /** A node that has lost its data has forgotten its votes, and must not speak for its replicas. */

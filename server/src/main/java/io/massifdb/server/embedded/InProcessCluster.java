@@ -10,6 +10,7 @@ import io.massifdb.server.embedded.network.InProcessNetwork;
 import io.massifdb.server.node.Node;
 import io.massifdb.sqlengine.backend.LocalBackends;
 import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster behind a {@code jdbc:massif:embedded:} URL: the nodes of production on a network in
@@ -55,8 +57,9 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
    * Returns when every node serves. The storages are the cluster's to close from then on.
    *
    * @param fresh none of the nodes has ever run
+   * @param isolation the default level to store; null keeps what the cluster has
    */
-  static InProcessCluster start(List<NodeSlot> slots, boolean fresh) {
+  static InProcessCluster start(List<NodeSlot> slots, boolean fresh, @Nullable String isolation) {
     InProcessCluster cluster = new InProcessCluster(slots);
     boolean started = false;
     try {
@@ -68,6 +71,9 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
         }
       }
       cluster.initialise();
+      if (isolation != null) {
+        cluster.setDefaultIsolation(isolation);
+      }
       started = true;
       return cluster;
     } finally {
@@ -103,6 +109,15 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
             FirstCatalog.write(
                 services.catalog(), services.transactions(), null, node.version()::activateNewest));
     runs.forEach(run -> run.awaitServing(patience));
+  }
+
+  /** The folder of an older release refuses the setting until it has finalized its upgrade. */
+  private void setDefaultIsolation(String level) {
+    Patience patience = new Patience("set the default isolation level");
+    EmbeddedNode first = runs.getFirst();
+    first.repeat(
+        patience, () -> first.node().storedSettings().set(DefaultIsolation.SETTING.name(), level));
+    runs.forEach(run -> run.repeat(patience, run.node().storedSettings()::reload));
   }
 
   // ---- connections

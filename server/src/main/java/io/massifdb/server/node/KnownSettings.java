@@ -11,6 +11,7 @@ import io.massifdb.sqlengine.backup.BackupSettings;
 import io.massifdb.sqlengine.replication.ReplicationSettings;
 import io.massifdb.sqlengine.restore.RestoreSettings;
 import io.massifdb.sqlengine.schedule.Schedules;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class KnownSettings {
     all.addAll(RepairSettings.ALL);
     all.addAll(Thresholds.SETTINGS);
     all.addAll(ReplicationSettings.ALL);
+    all.add(DefaultIsolation.SETTING);
     return all;
   }
 }

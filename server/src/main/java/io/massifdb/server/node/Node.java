@@ -79,6 +79,7 @@ import io.massifdb.sqlengine.schemachange.IndexJobs;
 import io.massifdb.sqlengine.sequence.RowIds;
 import io.massifdb.sqlengine.sequence.SequenceStore;
 import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import io.massifdb.sqlengine.statistics.StatisticsCollection;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
@@ -737,7 +738,22 @@ public final class Node implements ClusterService, AutoCloseable {
   }
 
   @Override
-  public void completeInitialisation(String password) {
+  public String defaultIsolation() {
+    return clusterSettings.get(DefaultIsolation.SETTING);
+  }
+
+  @Override
+  public void completeInitialisation(String password, String defaultIsolation) {
+    // Checked here, since the loop below would repeat a refusal for ever.
+    String level = defaultIsolation.isEmpty() ? null : DefaultIsolation.ofOption(defaultIsolation);
+    // No session opens before the first catalog, so none begins at another level.
+    Runnable beforeCatalog =
+        () -> {
+          version.activateNewest();
+          if (level != null) {
+            storedSettings.set(DefaultIsolation.SETTING.name(), level);
+          }
+        };
     String verifier = null;
     if (!password.isEmpty()) {
       byte[] salt = new byte[Passwords.SALT_BYTES];
@@ -746,7 +762,7 @@ public final class Node implements ClusterService, AutoCloseable {
     }
     while (!catalog.isInitialised()) {
       try {
-        FirstCatalog.write(catalog, transactions, verifier, version::activateNewest);
+        FirstCatalog.write(catalog, transactions, verifier, beforeCatalog);
       } catch (RuntimeException e) {
         LOG.debug("first catalog not written yet", e);
         if (closed) {

@@ -207,7 +207,7 @@ class StartingTest {
           Channel.CLUSTER,
           (_, payload, reply) -> {
             if (ClusterMessageCodec.decodeRequest(payload)
-                instanceof ClusterRequest.Initialise(String secret)) {
+                instanceof ClusterRequest.Initialise(String secret, _)) {
               sent.add(secret);
               shownByThen.add(init.out.toString());
               throw new IllegalStateException("the connection ends without an answer");
@@ -221,6 +221,44 @@ class StartingTest {
 
       assertThat(init.fails(1)).contains("Keep the password and run init again");
       assertThat(sent).containsExactly(passwordIn(shownByThen.remove()));
+    }
+  }
+
+  @Test
+  void initSetsTheDefaultIsolationOnce() throws Exception {
+    try (StartedNode node = massif("start --data @level --certs @good" + FREE_PORTS).start()) {
+      String init = "init --certs @admin --rpc " + node.process().rpcAddress();
+      String option = init + " --default-isolation ";
+      assertThat(massif(option + "snapshot").fails(2))
+          .contains("or read-committed, not 'snapshot'");
+      assertThat(massif(option + "read-committed").succeeds())
+          .contains("is initialised", "level is read committed");
+      node.process().ready().join();
+      assertThat(massif(option + "READ_COMMITTED").succeeds()).contains("nothing changed");
+      assertThat(massif(init).succeeds()).contains("nothing changed");
+      assertThat(massif(option + "serializable").fails(1))
+          .contains("default is read committed", "sql.default_isolation = 'serializable'");
+      assertThat(node.process().node().storedSettings().list())
+          .containsEntry("sql.default_isolation", "read committed");
+    }
+  }
+
+  @Test
+  void initFailsIfAnOlderNodeIgnoresTheDefaultIsolation() {
+    try (NettyTransport node = rpcPort(null)) {
+      node.register(
+          Channel.CLUSTER,
+          (_, payload, reply) ->
+              reply.ok(
+                  ClusterMessageCodec.encode(
+                      ClusterMessageCodec.decodeRequest(payload)
+                              instanceof ClusterRequest.Initialise
+                          ? new ClusterReply.Initialised("old", false, "")
+                          : new ClusterReply.InitState(false, List.of()))));
+      assertThat(
+              massif("init --default-isolation read-committed --rpc 127.0.0.1:" + node.port())
+                  .fails(1))
+          .contains("the node's release lacks it");
     }
   }
 

@@ -43,7 +43,7 @@ final class SecureNodes implements AutoCloseable {
     for (String text : extensions) {
       start(directory, rpc, authority.issue("node", "node", text));
     }
-    assertThat(ask(adminCerts, new ClusterRequest.Initialise(PASSWORD)))
+    assertThat(ask(adminCerts, new ClusterRequest.Initialise(PASSWORD, "")))
         .isInstanceOf(ClusterReply.Initialised.class);
     nodes.forEach(node -> node.ready().join());
   }

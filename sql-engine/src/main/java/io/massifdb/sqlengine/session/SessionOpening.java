@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.authorization.CatalogPast;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.backend.ShownTransaction;
 import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.settings.SessionSettings;
@@ -64,6 +65,8 @@ final class SessionOpening {
     settings.fix("is_superuser", identity.superuser() ? "on" : "off");
     settings.fix(
         SettingDefinition.SLOW_STATEMENTS, Long.toString(services.telemetry().slowMillis()));
+    settings.fix(
+        "default_transaction_isolation", services.settings().get(DefaultIsolation.SETTING));
     Map<String, String> defaults =
         new LinkedHashMap<>(DefaultSettings.of(services.catalog().latest(), databaseId, login));
     if (ReplicationCommands.areAskedFor(parameters)) {

@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlFailures;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.sqlengine.settings.DefaultIsolation;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.DeadlockException;
@@ -26,6 +27,13 @@ import io.massifdb.txnlayer.WriteBufferFullException;
 
 /** What a transaction's answers mean to an SQL client. */
 public final class StatementErrors {
+  private static final String CONFLICT_HINT =
+      "The transaction might succeed if retried. For applications that expect READ COMMITTED, use"
+          + " --default-isolation read-committed with init or demo, defaultIsolation in an embedded"
+          + " URL, or "
+          + DefaultIsolation.statement("read committed")
+          + ".";
+
   private StatementErrors() {}
 
   /** Whether running the transaction again with a new begin timestamp may help. */
@@ -47,7 +55,7 @@ public final class StatementErrors {
               SqlState.SERIALIZATION_FAILURE,
               "could not serialize access due to concurrent update",
               stale.getMessage(),
-              "The transaction might succeed if retried.");
+              CONFLICT_HINT);
       case TimestampUnavailableException unavailable ->
           new SqlException(
               SqlState.CANNOT_CONNECT_NOW,
@@ -66,7 +74,7 @@ public final class StatementErrors {
               SqlState.SERIALIZATION_FAILURE,
               "could not serialize access due to concurrent update",
               answer.text(),
-              "The transaction might succeed if retried.");
+              CONFLICT_HINT);
       case DeadlockException _ ->
           new SqlException(
               SqlState.DEADLOCK_DETECTED,
