@@ -36,6 +36,7 @@ public final class Actor {
   private @Nullable Connection connection;
   private boolean inTransaction;
   private Set<String> tolerated = Set.of();
+  private int connections;
   private int committed;
   private int aborted;
   private int unknown;
@@ -84,6 +85,11 @@ public final class Actor {
 
   SeededRandom random() {
     return random;
+  }
+
+  /** How many it has opened. What a session held is gone when this has grown. */
+  int connections() {
+    return connections;
   }
 
   /** Now, for histories. */
@@ -229,6 +235,7 @@ public final class Actor {
       }
       open = connect();
       connection = open;
+      connections++;
     }
     if (inTransaction && thinkMillisMax > 0) {
       sleep(Duration.ofMillis(random.nextInt(thinkMillisMax)));

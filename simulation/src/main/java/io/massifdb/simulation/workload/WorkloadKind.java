@@ -51,7 +51,11 @@ public enum WorkloadKind {
   /** The bank in three zones, with changing zone configurations and a skewed load. */
   PLACEMENT,
   /** DDL of all clients at once, on their own objects and on common ones. */
-  CATALOG;
+  CATALOG,
+  /** Counters that only advisory locks or table locks protect. */
+  MUTEX,
+  /** Columns and tables are copied, and foreign keys added, beside writers. */
+  MIGRATIONS;
 
   /** A workload with the details drawn. */
   public Workload draw(SeededRandom random) {
@@ -85,6 +89,9 @@ public enum WorkloadKind {
       case BACKUP -> new BackupWorkload(isolation, random);
       case PLACEMENT -> new PlacementWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
+      case MUTEX -> new MutexWorkload();
+      case MIGRATIONS ->
+          new MigrationWorkload(random.chance(0.5) ? Isolation.READ_COMMITTED : isolation);
       case SETS -> new SetWorkload(SetWorkload.Changes.NONE);
       case DDL -> new SetWorkload(SetWorkload.Changes.INDEXES);
       case DDL_COLUMNS -> new SetWorkload(SetWorkload.Changes.COLUMNS);
