@@ -41,7 +41,9 @@ final class CrossCampaign {
     @Option(
         names = "--shrink-attempts",
         paramLabel = "N",
-        description = "How often a schema is played again to shorten its script (default 150).")
+        description =
+            "How often a schema or an interleaving is played again to shorten its script (default"
+                + " 150).")
     int attempts = 150;
 
     @Option(

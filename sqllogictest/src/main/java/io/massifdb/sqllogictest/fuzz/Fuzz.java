@@ -39,6 +39,8 @@ import picocli.CommandLine.Option;
  *
  * <p>With {@code --schemas} each case has a schema that crosses features ({@link CrossCampaign}).
  *
+ * <p>With {@code --interleavings} several connections take turns ({@link InterleavingCampaign}).
+ *
  * <p>Exit code 0: no difference; 1: some; 2: bad usage.
  */
 @Command(
@@ -105,6 +107,15 @@ public final class Fuzz implements Callable<Integer> {
   @Option(names = "--no-shrink", description = "Print differences as they were found.")
   private boolean noShrink;
 
+  @Option(
+      names = "--interleavings",
+      paramLabel = "N",
+      description =
+          "Generate N cases in which two to four connections run DML, locks and DDL step by step."
+              + " Each is a batch. The connections go to the hosts of --url in turn. Needs"
+              + " --postgres-url.")
+  private @Nullable Integer interleavings;
+
   @Mixin private CrossCampaign.Options crossed = new CrossCampaign.Options();
 
   private final PrintStream out;
@@ -143,6 +154,9 @@ public final class Fuzz implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException, IOException {
+    if (interleavings != null) {
+      return interleave(interleavings);
+    }
     if (crossed.schemas != 0) {
       return crossFeatures();
     }
@@ -170,6 +184,27 @@ public final class Fuzz implements Callable<Integer> {
     allowed.forEach((why, count) -> out.printf("  allowed: %s: %d%n", why, count));
     different.forEach((kind, count) -> out.printf("  DIFFERENT: %s: %d%n", kind, count));
     return different.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private int interleave(int cases) throws SQLException {
+    if (cases < 1
+        || postgresUrl == null
+        || dml
+        || missing
+        || !forms.isEmpty()
+        || crossed.schemas != 0) {
+      System.err.println(
+          "fuzz: --interleavings must be positive, needs --postgres-url and takes none of --dml,"
+              + " --forms, --missing and --schemas");
+      return CommandLine.ExitCode.USAGE;
+    }
+    try (InterleavingSite postgres = new InterleavingSite(postgresUrl);
+        InterleavingSite massif = new InterleavingSite(url)) {
+      return new InterleavingCampaign(postgres, massif, kinds, noShrink ? 0 : crossed.attempts, out)
+              .run(seed, firstBatch, cases)
+          ? CommandLine.ExitCode.OK
+          : CommandLine.ExitCode.SOFTWARE;
+    }
   }
 
   private int crossFeatures() throws SQLException, IOException {

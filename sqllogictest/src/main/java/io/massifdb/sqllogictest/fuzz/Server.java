@@ -45,11 +45,20 @@ final class Server implements AutoCloseable {
 
   /** Never throws: a broken connection is a failure of class 08. */
   Outcome run(String sql) {
+    return run(sql, true);
+  }
+
+  /** Leaves out the columns' types, for which the driver would send queries of its own. */
+  Outcome runUntyped(String sql) {
+    return run(sql, false);
+  }
+
+  private Outcome run(String sql, boolean typed) {
     try {
       Statement open = open();
       if (open.execute(sql)) {
         try (ResultSet rows = open.getResultSet()) {
-          return read(rows);
+          return read(rows, typed);
         }
       }
       return new Outcome.Count(open.getUpdateCount());
@@ -62,11 +71,11 @@ final class Server implements AutoCloseable {
     }
   }
 
-  private static Outcome.Rows read(ResultSet rows) throws SQLException {
+  private static Outcome.Rows read(ResultSet rows, boolean typed) throws SQLException {
     ResultSetMetaData data = rows.getMetaData();
     List<String> columns = new ArrayList<>();
     for (int i = 1; i <= data.getColumnCount(); i++) {
-      columns.add(type(data, i));
+      columns.add(typed ? type(data, i) : data.getColumnLabel(i));
     }
     List<List<String>> values = new ArrayList<>();
     while (rows.next() && values.size() < ROWS_MAX) {
