@@ -81,6 +81,21 @@ final class CrossAllowances {
               CrossAllowances::concernsARow,
               Effect.CHANGE),
           new Leniency(
+              "PostgreSQL checks no foreign key of an owner that has revoked its own SELECT",
+              ".*",
+              "42501 [^\n"
+                  + "]*permission denied for table \\w+\\s+Where: SQL statement \"SELECT 1 FROM"
+                  + " [^\n"
+                  + "]* FOR KEY SHARE OF x\".*",
+              CrossAllowances::concernsARow,
+              Effect.KEYS_TO_CHECK),
+          new Leniency(
+              "PostgreSQL looks up the names in a retyped column's constraints again",
+              "ALTER TABLE \\w+ ALTER \\w+ TYPE (?!.*vault).*",
+              "42501 [^\n]*permission denied for schema vault",
+              CrossAllowances::concernsARow,
+              Effect.CHANGE),
+          new Leniency(
               "PostgreSQL refuses to reindex a partitioned table in a transaction block",
               "REINDEX .*",
               "25001 .*",
