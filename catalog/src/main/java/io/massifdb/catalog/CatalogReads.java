@@ -17,10 +17,24 @@ import java.util.function.BiConsumer;
 public final class CatalogReads {
   private final Set<LookupKey> names = ConcurrentHashMap.newKeySet();
   private final Set<Long> objects = ConcurrentHashMap.newKeySet();
+  private final Set<LookupKey> newNames = ConcurrentHashMap.newKeySet();
   private final Set<Long> recent = ConcurrentHashMap.newKeySet();
 
   void addName(LookupKey name) {
-    names.add(name);
+    if (names.add(name)) {
+      newNames.add(name);
+    }
+  }
+
+  /// A statement begins that may be undone before anybody learns what it found.
+  public void beginAttempt() {
+    recent.clear();
+    newNames.clear();
+  }
+
+  /// Forgets the names that only the last attempt has looked up.
+  public void undoAttempt() {
+    names.removeAll(newNames);
   }
 
   void addObject(long id) {
@@ -51,7 +65,7 @@ public final class CatalogReads {
     taken.removeAll(LookupKey.of(change.before()));
     for (LookupKey key : taken) {
       switch (key.kind()) {
-        case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME, ROUTINE_NAME -> names.add(key);
+        case DATABASE_NAME, ROLE_NAME, SCHEMA_NAME, ROUTINE_NAME -> addName(key);
         case RELATION_NAME, INDEX_NAME -> addNameInSchema(key.scope(), key.name());
         case TYPE, REFERENCING, FOREIGN_KEY, OWNED_SEQUENCE, UNRESOLVED -> {}
         case DEPENDENT, ROW_TYPE_USER -> objects.add(key.scope());
@@ -61,8 +75,8 @@ public final class CatalogReads {
 
   /// Relations and indexes share their names.
   void addNameInSchema(long schemaId, String name) {
-    names.add(new LookupKey(LookupKey.Kind.RELATION_NAME, schemaId, name));
-    names.add(new LookupKey(LookupKey.Kind.INDEX_NAME, schemaId, name));
+    addName(new LookupKey(LookupKey.Kind.RELATION_NAME, schemaId, name));
+    addName(new LookupKey(LookupKey.Kind.INDEX_NAME, schemaId, name));
   }
 
   /// The ids of the objects that were read.
@@ -80,7 +94,8 @@ public final class CatalogReads {
     return (change.after() == null && objects.contains(change.id())) || concernsName(change);
   }
 
-  private boolean concernsName(DescriptorChange change) {
+  /// Whether the change takes or frees one of the names.
+  public boolean concernsName(DescriptorChange change) {
     Set<LookupKey> before = LookupKey.of(change.before());
     Set<LookupKey> after = LookupKey.of(change.after());
     return before.stream().anyMatch(key -> !after.contains(key) && names.contains(key))

@@ -136,7 +136,7 @@ class ContentionTest {
   }
 
   private void aSchemaChange() {
-    s.a.run("BEGIN", "SELECT * FROM totals");
+    s.a.run("BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT * FROM totals");
     s.b.run("BEGIN", "ALTER TABLE t ADD w int", "COMMIT");
     assertThat(s.a.outcome(ONE))
         .startsWith(CONFLICT)

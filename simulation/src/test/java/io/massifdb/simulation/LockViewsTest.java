@@ -180,10 +180,11 @@ class LockViewsTest {
   }
 
   private void aCommittedChangeWaitsForOlderTransactions() {
-    s.a.run("BEGIN", "SELECT * FROM t");
-    Supplier<String> change = s.b.start("ALTER TABLE t RENAME TO u");
+    s.a.run("BEGIN", UPDATE);
+    String create = "CREATE INDEX CONCURRENTLY ON t (v)";
+    Supplier<String> change = s.b.start(create);
     assertThat(s.c.rows(BLOCKED)).containsExactly("B|{A}|active|Lock|virtualxid");
-    assertThat(s.c.rows(WIKI)).containsExactly("B|A|ALTER TABLE t RENAME TO u|SELECT * FROM t");
+    assertThat(s.c.rows(WIKI)).containsExactly("B|A|" + create + "|" + UPDATE);
     s.a.run("COMMIT");
     assertThat(change.get()).isEqualTo("ok");
   }

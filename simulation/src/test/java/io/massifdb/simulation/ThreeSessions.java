@@ -11,11 +11,19 @@ import java.util.stream.Collectors;
 
 /** A session on each of three nodes of a simulated cluster, and one more that watches them. */
 final class ThreeSessions {
-  final ScriptedCluster world = new ScriptedCluster();
+  final ScriptedCluster world;
   Client a;
   Client b;
   Client c;
   Client watcher;
+
+  ThreeSessions() {
+    this(new ScriptedCluster());
+  }
+
+  ThreeSessions(ScriptedCluster world) {
+    this.world = world;
+  }
 
   /** A session whose process id reads as its name in all that is returned. */
   final class Client {

@@ -1,6 +1,7 @@
 package io.massifdb.ddl.lock;
 
 import io.massifdb.ddl.proto.LockProto.LockCall;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,10 +34,10 @@ final class LocalLocks {
   }
 
   /// False if the request must go to the queue.
-  boolean tryFastPath(Holder holder, Hold hold) {
+  boolean tryFastPath(Holder holder, Hold hold, boolean waits) {
     mutex.lock();
     try {
-      if (!barriers.isEmpty() && isBarred(holder, hold.request())) {
+      if (!barriers.isEmpty() && isBarred(holder, hold.request(), waits)) {
         return false;
       }
       add(holder, hold, false);
@@ -46,13 +47,18 @@ final class LocalLocks {
     }
   }
 
-  /// An owner passes a barrier that waits for it anyway.
-  private boolean isBarred(Holder holder, LockRequest request) {
+  boolean hasBarrier(List<LockRequest> requests) {
+    return get(
+        () -> !barriers.isEmpty() && Each.any(requests, it -> barriers.containsKey(it.name())));
+  }
+
+  /// An owner passes a barrier that waits for it anyway, but not with NOWAIT, as in PostgreSQL.
+  private boolean isBarred(Holder holder, LockRequest request, boolean waits) {
     return barriers.getOrDefault(request.name(), Map.of()).values().stream()
         .anyMatch(it ->
             it.mode().conflictsWith(request.mode())
                 && !owns(holder, it.node(), it.owner())
-                && !holder.holdsUp(request.name(), it));
+                && !(waits && holder.holdsUp(request.name(), it)));
   }
 
   private boolean owns(Holder holder, NodeId node, int owner) {

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class LockManager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LockManager.class);
   private static final int ADVISORY_MAX = 200_000;
+  private static final int MANY = 2_000;
 
   final LockServices services;
   final LocalLocks local;
@@ -96,6 +97,10 @@ public final class LockManager implements AutoCloseable {
 
   // ---- the node's lease
 
+  public boolean hasClaims() {
+    return tickets.size() > 0;
+  }
+
   public boolean isStarted() {
     return tickets.incarnation() != 0;
   }
@@ -132,9 +137,18 @@ public final class LockManager implements AutoCloseable {
     }
   }
 
+  /// With many locks a sweep is long, so it rests for several times its length.
   private void sweep() {
+    long started = services.nanos();
     try {
       sweeper.sweep();
+      if (tickets.size() > MANY) {
+        var _ =
+            services
+                .waits()
+                .await(
+                    new CompletableFuture<>(), Duration.ofNanos(20 * (services.nanos() - started)));
+      }
     } catch (RuntimeException e) {
       LOG.debug("lock queues not swept", e);
     } finally {

@@ -72,7 +72,8 @@ public final class LockOwner implements AutoCloseable {
     for (int next = 0; next < order.size(); ) {
       LockRequest request = order.get(next);
       if (holds(request)
-          || (request.mode().isWeak() && local.tryFastPath(holder, hold(request, lease, null)))) {
+          || (request.mode().isWeak()
+              && local.tryFastPath(holder, hold(request, lease, null), waits))) {
         next++;
         continue;
       }
@@ -160,6 +161,11 @@ public final class LockOwner implements AutoCloseable {
 
   private static Hold hold(LockRequest request, CatalogLease lease, @Nullable Ticket ticket) {
     return new Hold(request, lease.node(), lease.snapshot().version(), ticket);
+  }
+
+  /// Whether somebody has or wants one of these locks in a strong mode.
+  public boolean isContended(List<LockRequest> requests) {
+    return local.hasBarrier(requests);
   }
 
   /// A position for [#releaseTo].

@@ -34,9 +34,10 @@ record LockQueue(List<Claim> claims) {
     return granting(next);
   }
 
-  /// Adds a claim only if no other is in its way.
+  /// Adds a claim only if no other is in its way. It passes waiters only in a mode that its owner
+  /// has.
   LockQueue withIfFree(Claim claim, Set<LockMode> held) {
-    LockQueue next = with(claim, held);
+    LockQueue next = with(claim, held.contains(claim.mode()) ? held : Set.of());
     return next.blockers(claim).findAny().isEmpty() ? next : this;
   }
 

@@ -44,6 +44,7 @@ public final class CatalogDraft {
 
   private CatalogSnapshot base;
   private boolean guardedByLocks;
+  private boolean serializable;
 
   /** Null while nothing is changed. */
   private @Nullable CatalogSnapshot changed;
@@ -85,9 +86,13 @@ public final class CatalogDraft {
     guardedByLocks = guarded;
   }
 
-  /** The objects that its statements have looked up since the last call. */
-  public Set<Long> takeRecentReads() {
-    return reads.takeRecent();
+  /** No lock guards a name that was found free, so SERIALIZABLE always validates those. */
+  public void setSerializable(boolean validatesNames) {
+    serializable = validatesNames;
+  }
+
+  public CatalogReads reads() {
+    return reads;
   }
 
   Set<Long> objectsRead() {
@@ -143,7 +148,10 @@ public final class CatalogDraft {
     }
     return conflictWith(
         newer,
-        change -> own.containsKey(change.id()) || writes.areBrokenBy(change),
+        change ->
+            own.containsKey(change.id())
+                || writes.areBrokenBy(change)
+                || (serializable && reads.concernsName(change)),
         id -> breaksDependents(own.get(id)));
   }
 

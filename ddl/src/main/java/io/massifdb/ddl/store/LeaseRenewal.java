@@ -162,15 +162,20 @@ final class LeaseRenewal {
   void keepRenewing(Runnable also) {
     try {
       while (!closed) {
-        Duration pause = leaseLength.multipliedBy(3).dividedBy(10);
         try {
           refresh();
           also.run();
         } catch (RuntimeException e) {
           LOG.debug("catalog lease not renewed", e);
-          pause = RETRY;
+          clock.sleep(RETRY);
+          continue;
         }
-        clock.sleep(pause);
+        // A lapse ends the sessions that hold advisory locks, so a node with claims keeps more in
+        // reserve.
+        int tenths = 0;
+        do {
+          clock.sleep(leaseLength.dividedBy(10));
+        } while (++tenths < 3 && !locks.hasClaims());
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -79,15 +79,17 @@ class ConcurrentDdlTest {
 
   @Test
   @Timeout(60)
-  void theYoungerOfTwoFencesThatWaitForEachOtherGivesWay() throws Exception {
+  void theLaterOfTwoThatWaitForEachOtherIsTheVictim() throws Exception {
     sql(one, "CREATE TABLE a#(); CREATE TABLE b#(); BEGIN; LOCK a#");
     sql(two, "BEGIN; LOCK b#");
     FutureTask<List<String>> older = new FutureTask<>(() -> ask(one, "SELECT count(*) FROM b#"));
     Thread.ofVirtual().start(older);
     try {
+      awaitWaiter();
+      Thread.sleep(300);
       assertThatThrownBy(() -> ask(two, "TABLE a#"))
           .isInstanceOfSatisfying(
-              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40001"));
+              SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo("40P01"));
     } finally {
       sql(two, "ROLLBACK");
     }
@@ -259,10 +261,47 @@ class ConcurrentDdlTest {
           CREATE ROLE r#               | ALTER ROLE r# RENAME TO q#       | CREATE SCHEMA s# AUTHORIZATION r#
           CREATE ROLE r#; CREATE ROLE q#; CREATE ROLE p#; CREATE ROLE o#; GRANT q# TO p#; GRANT o# TO r# | GRANT r# TO q# | GRANT p# TO o#
           """)
-  void ofTwoThatDependOnEachOtherTheLaterCommitFails(String setup, String first, String second)
-      throws SQLException {
-    assertThat(race(setup, first, second)).isEqualTo("40001");
-    assertThat(race(setup, second, first)).isEqualTo("40001");
+  void ofTwoThatDependOnEachOtherTheLaterWaits(String setup, String first, String second)
+      throws Exception {
+    assertThat(outcome(setup, first, second, true)).isEqualTo(outcome(setup, first, second, false));
+    assertThat(outcome(setup, second, first, true)).isEqualTo(outcome(setup, second, first, false));
+  }
+
+  /** The SQLSTATE of {@code later}, which begins before or after the commit of {@code earlier}. */
+  private String outcome(String setup, String earlier, String later, boolean overlap)
+      throws Exception {
+    number = CASES.incrementAndGet();
+    sql(one, setup);
+    sql(one, "BEGIN ISOLATION LEVEL " + LEVELS.get(number % 3) + ";" + earlier);
+    // The server cannot retry a block that has a savepoint.
+    FutureTask<String> second =
+        new FutureTask<>(() -> {
+          try {
+            sql(
+                two,
+                "BEGIN ISOLATION LEVEL "
+                    + LEVELS.get(number % 4 / 2 * 2)
+                    + "; SAVEPOINT s;"
+                    + later
+                    + "; COMMIT");
+            return "00000";
+          } catch (SQLException e) {
+            sql(two, "ROLLBACK");
+            return e.getSQLState();
+          }
+        });
+    try (Connection watcher = CLUSTER.connect(2)) {
+      if (overlap) {
+        Thread.ofVirtual().start(second);
+        while (rows(watcher, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
+          assertThat(second).as("%s after %s", later, earlier).isNotDone();
+        }
+      }
+    } finally {
+      sql(one, "COMMIT");
+    }
+    second.run();
+    return second.get();
   }
 
   @Test

@@ -117,7 +117,7 @@ class DdlAcrossNodesTest {
       run(two, "UPDATE shortly SET b = 1");
       Future<?> created =
           background.submit(() -> {
-            run(one, "CREATE INDEX shortly_b ON shortly (b)");
+            run(one, "CREATE INDEX CONCURRENTLY shortly_b ON shortly (b)");
             return null;
           });
       assertThatThrownBy(() -> created.get(300, TimeUnit.MILLISECONDS))
@@ -163,7 +163,8 @@ class DdlAcrossNodesTest {
       assertThat(ask(one, "SELECT count(*) FROM parent")).isEqualTo("0\n");
       run(one, "INSERT INTO parent (n) VALUES (5)");
       assertThat(ask(one, "SELECT * FROM parent")).isEqualTo("1|5\n");
-      assertThat(ask(two, "SELECT count(*) FROM parent")).isEqualTo("2\n");
+      assertThatThrownBy(() -> run(two, "SET lock_timeout = 100; TABLE parent"))
+          .hasMessageContaining("lock timeout");
       one.rollback();
       one.setAutoCommit(true);
       assertThat(ask(two, "SELECT * FROM parent ORDER BY n")).isEqualTo("1|1\n2|2\n");

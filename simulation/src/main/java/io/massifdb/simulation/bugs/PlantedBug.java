@@ -192,10 +192,14 @@ public enum PlantedBug {
       yes("catalog.dependency.CatalogDependencies", "holdIn")),
   CHANGE_DOES_NOT_WAIT(
       "a definition changes beneath the transactions that use it",
-      without("ddl.lease.LeaseBook", "awaitIdle", "users", false)),
+      no("ddl.lock.Holder", "hasWeak")),
   OLD_DEFINITION_USED(
       "a transaction begins to use a table that has changed since",
-      yes("ddl.lease.LeaseBook", "isSame")),
+      yes("sqlengine.transaction.CatalogGap", "permits")),
+  BARRIER_IGNORED(
+      "a gateway grants a weak lock beside a strong one", no("ddl.lock.LocalLocks", "isBarred")),
+  LOCK_GRANTED_TWICE(
+      "a lock queue grants conflicting claims", no("ddl.lock.Claim", "conflictsWith")),
 
   // ---- backups
   BACKUP_WITHOUT_REVISIONS(
@@ -265,7 +269,9 @@ public enum PlantedBug {
   WorkloadKind workload(int n) {
     List<WorkloadKind> able =
         switch (this) {
-          case EXPIRY_NOT_CHECKED, CHANGE_DOES_NOT_WAIT, OLD_DEFINITION_USED -> List.of(DDL);
+          case EXPIRY_NOT_CHECKED, OLD_DEFINITION_USED -> List.of(DDL);
+          case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED -> List.of(WorkloadKind.MIGRATIONS);
+          case LOCK_GRANTED_TWICE -> List.of(WorkloadKind.MUTEX);
           case SCANNED_ROWS_NOT_GUARDED -> List.of(WorkloadKind.QUEUE);
           case BACKUP_WITHOUT_REVISIONS -> List.of(WorkloadKind.BACKUP);
           case CHANGES_NOT_SEALED,
@@ -335,14 +341,14 @@ public enum PlantedBug {
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
     String tenures = "rangestore.loop.TenureTest#";
     String loops = "rangestore.loop.RaftLoopTest#";
-    String schemaLeases = "ddl.lease.LeaseBookTest#";
+
     return switch (this) {
       case SCANNED_ROWS_NOT_GUARDED ->
           "txnlayer.IsolationScenariosTest#f31RowsThatAScanLockedBehindAProgramAreValidated";
       case PARENT_NOT_LOOKED_FOR ->
           "txnlayer.WriteThroughTest#aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves";
       case DEADLOCK_NOT_SEEN ->
-          "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictimAtOnce";
+          "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictim";
       case REFRESH_SEES_NOTHING ->
           rules + "r5RefreshFailsOnAForeignVersionAndRaisesTheCacheOtherwise";
       case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
@@ -385,9 +391,10 @@ public enum PlantedBug {
           "txnlayer.oracle.OracleTest#whoHasLostTheLeaseDrawsNothing";
       case HOLD_NOT_FENCED ->
           "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
-      case CHANGE_DOES_NOT_WAIT -> schemaLeases + "aChangeWaitsForWhoUsesItsTablesOnly";
+      case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED, LOCK_GRANTED_TWICE ->
+          "simulation.TableLocksTest#modesConflictAsInPostgresql";
       case OLD_DEFINITION_USED ->
-          schemaLeases + "aTableThatChangedMeanwhileIsRefusedToAnOlderVersion";
+          "simulation.TableLocksTest#aStatementThatWaitedObeysTheNewDefinition";
       default -> null;
     };
   }

@@ -12,6 +12,7 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.bind.Access;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,12 +25,16 @@ public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitio
   static PlanLocks of(
       PhysicalPlan plan, List<Access> accesses, Set<Long> lookedUp, CatalogSnapshot catalog) {
     Map<Long, LockMode> modes = new LinkedHashMap<>();
+    Set<Long> reached = new HashSet<>();
     BiConsumer<Long, LockMode> add =
         (id, mode) ->
             catalog.table(id).stream()
                 .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
-                .filter(it -> it.id() == id || lookedUp.contains(it.id()))
+                .filter(it -> it.id() == id || it.isPartitioned() || reached.contains(it.id()))
                 .forEach(it -> modes.merge(it.id(), mode, LockMode::with));
+    if (lookedUp.size() > 1) {
+      addReached(plan, lookedUp, reached);
+    }
     List<PhysicalPlan.Mutation> writes = plan.isReadOnly() ? List.of() : writes(plan).toList();
     for (Access access : accesses) {
       if (!writes.isEmpty()
@@ -50,6 +55,7 @@ public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitio
                 it.privilege().equals("select") ? LockMode.ACCESS_SHARE : LockMode.ROW_SHARE))
         .distinct()
         .forEach(it -> add.accept(it.getKey(), it.getValue()));
+    reached.addAll(lookedUp);
     writes.stream()
         .flatMap(it -> parents(it, catalog))
         .distinct()
@@ -64,6 +70,27 @@ public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitio
             .filter(id -> catalog.table(id).orElseThrow().isPartitioned())
             .map(id -> LockName.partitions(id).in(LockMode.ACCESS_SHARE));
     return new PlanLocks(tables, Stream.concat(tables.stream(), lists).toList());
+  }
+
+  boolean hasPartitions() {
+    return withPartitionLists.size() > tables.size();
+  }
+
+  /// Finds the tables that the planner has not pruned.
+  private static void addReached(PhysicalPlan plan, Set<Long> lookedUp, Set<Long> reached) {
+    switch (plan) {
+      case PhysicalPlan.IndexScan it -> reached.add(it.index().tableId());
+      case PhysicalPlan.PointGet it -> reached.add(it.index().tableId());
+      case PhysicalPlan.KeyLookup it -> reached.add(it.index().tableId());
+      case PhysicalPlan.InvertedScan it -> reached.add(it.table().index().tableId());
+      case PhysicalPlan.LookupJoin it -> reached.add(it.entries().index().tableId());
+      case PhysicalPlan.Insert _ -> reached.addAll(lookedUp);
+      case PhysicalPlan.PartitionedWrite it
+          when it.moves() || it.statement() instanceof PhysicalPlan.Insert ->
+          reached.addAll(lookedUp);
+      default -> {}
+    }
+    plan.children().forEach(it -> addReached(it, lookedUp, reached));
   }
 
   private static Stream<PhysicalPlan.Mutation> writes(PhysicalPlan plan) {

@@ -236,10 +236,16 @@ public final class SessionPlans {
     return true;
   }
 
-  /** Null when no text of the shape was planned yet, or the catalog has just changed. */
+  /** Null when no text of the shape was planned yet, or its plan will not do now. */
   public @Nullable PlannedStatement ofShape(Fingerprint shape) {
     PlannedStatement plan = services.plans().ofShape(key(shape), transaction.catalog());
-    return plan != null && transaction.locks().admit(plan) ? plan : null;
+    // A plan with the literals may prune the partition that is locked.
+    if (plan == null
+        || (plan.locks().hasPartitions()
+            && transaction.locks().owner().isContended(plan.locks().tables()))) {
+      return null;
+    }
+    return transaction.locks().admit(plan) ? plan : null;
   }
 
   /**

@@ -38,6 +38,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 final class DdlLocks {
+  private static final LockName MEMBERSHIPS = LockName.name(0, "");
+
   private final Statement statement;
   private final DdlContext context;
   private final TransactionSchema schema;
@@ -64,9 +66,20 @@ final class DdlLocks {
           .findRelation(name)
           .or(() -> context.findIndex(name).map(DdlContext.FoundIndex::table))
           .filter(it -> context.rights().owns(it.owner()))
-          .ifPresent(it -> add(it.id(), mode));
+          .ifPresent(this::addNamed);
     }
     return this;
+  }
+
+  /// Whoever drops a partition locks its parent first, as the parent's users do.
+  private void addNamed(Relation relation) {
+    if (statement instanceof Statement.Drop drop
+        && drop.kind() == Statement.ObjectKind.TABLE
+        && relation instanceof TableDescriptor table
+        && table.isPartition()) {
+      add(table.partitioning().parentId(), mode);
+    }
+    add(relation.id(), mode);
   }
 
   /// @param fences whether nodes may run that only a strong lock keeps away
@@ -79,6 +92,12 @@ final class DdlLocks {
           || after.database(old.databaseId()).isPresent()) {
         changing(each, after);
       }
+    }
+    if (statement instanceof Statement.GrantRole
+        || (statement instanceof Statement.CreateRole role
+            && !role.options().memberOf().isEmpty())) {
+      // Two grants among four different roles can close a circle.
+      others.add(MEMBERSHIPS.in(LockMode.EXCLUSIVE));
     }
     ColumnBackfill.tables(change).forEach(id -> add(id, LockMode.ACCESS_EXCLUSIVE));
     if (fences || !DdlModes.onlyValidates(statement)) {
@@ -153,6 +172,10 @@ final class DdlLocks {
       return LockMode.ACCESS_EXCLUSIVE;
     }
     return switch (old) {
+      // The parent of a foreign key only gets a new version, and its lock follows from the key.
+      case TableDescriptor it
+          when it.withVersion(0).equals(((TableDescriptor) now).withVersion(0)) ->
+          null;
       case TableDescriptor it ->
           ChangedTables.hasSameRows(it, (TableDescriptor) now) ? mode : LockMode.ACCESS_EXCLUSIVE;
       case Relation _ -> mode;

@@ -172,7 +172,7 @@ public final class TransactionSchema {
     Savepoint start = open.savepoint();
     Runnable undo = transaction.statementRestorer();
     long effects = transaction.nesting().nestedEffects();
-    var _ = draft().takeRecentReads();
+    draft().reads().beginAttempt();
     open.beginStatement();
     inDdl = true;
     try {
@@ -185,6 +185,7 @@ public final class TransactionSchema {
       open.rollbackTo(start);
       rollBackTo(mark);
       undo.run();
+      draft().reads().undoAttempt();
       if (isFirstChange) {
         draft = null;
       }
@@ -227,7 +228,7 @@ public final class TransactionSchema {
 
   /** The objects that the running DDL statement has looked up since the last call. */
   public Set<Long> takeRecentReads() {
-    return draft().takeRecentReads();
+    return draft().reads().takeRecent();
   }
 
   /** The catalog beneath this transaction's DDL. */
@@ -266,6 +267,7 @@ public final class TransactionSchema {
     if (draft == null) {
       draft = catalogStore.draft(heldLease().snapshot());
       draft.setGuardedByLocks(!catalogStore.needsFences());
+      draft.setSerializable(transaction.isolation() == IsolationLevel.SERIALIZABLE);
     }
     return draft;
   }

@@ -20,14 +20,26 @@ class DeadlockDetectorTest {
   }
 
   @Test
-  void theYoungestOfACycleIsTheVictimAtOnce() {
+  void theYoungestOfACycleIsTheVictim() {
     assertThat(detector.report(List.of(edge(1, 2)), 0)).isEmpty();
-    assertThat(detector.report(List.of(edge(2, 1)), 1)).containsExactly(id(2));
+    assertThat(detector.report(List.of(edge(2, 1)), 1)).isEmpty();
+    assertThat(detector.report(List.of(edge(1, 2)), 2)).isEmpty();
+    assertThat(detector.report(List.of(edge(2, 1)), 3)).containsExactly(id(2));
+  }
+
+  @Test
+  void aWaitThatHasEndedClosesNoCycle() {
+    assertThat(detector.report(List.of(edge(1, 2)), 0)).isEmpty();
+    for (int now = 1; now < 200; now++) {
+      assertThat(detector.report(List.of(edge(2, 1)), now)).isEmpty();
+    }
   }
 
   @Test
   void aVictimElsewhereIsToldWhenItReportsAgain() {
     assertThat(detector.report(List.of(edge(3, 1)), 0)).isEmpty();
+    assertThat(detector.report(List.of(edge(1, 2), edge(2, 3)), 1)).isEmpty();
+    assertThat(detector.report(List.of(edge(3, 1)), 1)).isEmpty();
     assertThat(detector.report(List.of(edge(1, 2), edge(2, 3)), 1)).isEmpty();
     assertThat(detector.report(List.of(edge(3, 1)), 2)).containsExactly(id(3));
     assertThat(detector.report(List.of(edge(1, 2)), 3)).isEmpty();
@@ -50,6 +62,8 @@ class DeadlockDetectorTest {
   @Test
   void twoCyclesThroughOneTransactionNeedTwoVictimsOnlyIfTheFirstLeavesOne() {
     detector.report(List.of(edge(2, 1), edge(3, 1)), 0);
+    assertThat(detector.report(List.of(edge(1, 2), edge(1, 3)), 1)).isEmpty();
+    assertThat(detector.report(List.of(edge(2, 1), edge(3, 1)), 1)).isEmpty();
     assertThat(detector.report(List.of(edge(1, 2), edge(1, 3)), 1)).isEmpty();
     assertThat(detector.report(List.of(edge(2, 1), edge(3, 1)), 2)).containsExactly(id(2), id(3));
   }

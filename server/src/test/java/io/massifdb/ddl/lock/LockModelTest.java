@@ -1,0 +1,287 @@
+package io.massifdb.ddl.lock;
+
+import static io.massifdb.ddl.lock.LockMode.ACCESS_EXCLUSIVE;
+import static io.massifdb.ddl.lock.LockMode.ACCESS_SHARE;
+import static io.massifdb.ddl.lock.LockMode.ROW_EXCLUSIVE;
+import static io.massifdb.ddl.lock.LockMode.SHARE;
+import static io.massifdb.ddl.lock.LockMode.SHARE_UPDATE_EXCLUSIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.ddl.lease.NodeLease;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Every interleaving of three owners of one table lock on two nodes, over the real [LockQueue] and
+/// [LocalLocks]. The second node loses its lease once and rejoins. Any waiter may pass the others,
+/// and a barrier may stay for ever.
+class LockModelTest {
+  private static final LockName TABLE = LockName.object(1);
+  private static final NodeLease LEASE = new NodeLease(Timestamp.MAX, 0);
+
+  enum Flaw {
+    NONE,
+    REJOIN_WITHOUT_READING,
+    LEASES_READ_BEFORE_THE_CLAIM,
+    HOLDER_OUTLIVES_ITS_LEASE
+  }
+
+  private enum Lease {
+    FIRST,
+    ENDED,
+    WRITTEN,
+    SECOND
+  }
+
+  private enum Phase {
+    NEXT,
+    ENTERING,
+    ENTERED,
+    DRAINING,
+    WAITING,
+    DONE
+  }
+
+  /// @param open the nodes that have not said that they are clear
+  /// @param fast for each mode that it holds, whether by the fast path
+  private record Owner(Phase phase, Set<Integer> open, List<Boolean> fast) {}
+
+  private record Barrier(int node, Claim claim) {}
+
+  private record State(List<Owner> owners, LockQueue queue, Set<Barrier> barriers, Lease lease) {
+    State with(int index, Owner owner) {
+      List<Owner> all = new ArrayList<>(owners);
+      all.set(index, owner);
+      return new State(all, queue, barriers, lease);
+    }
+
+    State with(LockQueue next) {
+      return new State(owners, next, barriers, lease);
+    }
+
+    State with(Lease next) {
+      return new State(owners, queue, barriers, next);
+    }
+
+    State with(Stream<Barrier> more) {
+      return new State(
+          owners, queue, Stream.concat(barriers.stream(), more).collect(Collectors.toSet()), lease);
+    }
+  }
+
+  private static final List<List<List<LockMode>>> PROGRAMS =
+      List.of(
+          List.of(List.of(ACCESS_EXCLUSIVE), List.of(ACCESS_SHARE, ROW_EXCLUSIVE), List.of(SHARE)),
+          List.of(List.of(ROW_EXCLUSIVE, ACCESS_EXCLUSIVE), List.of(SHARE), List.of(ROW_EXCLUSIVE)),
+          List.of(
+              List.of(SHARE_UPDATE_EXCLUSIVE),
+              List.of(SHARE, ROW_EXCLUSIVE),
+              List.of(ACCESS_EXCLUSIVE)));
+
+  private List<List<LockMode>> programs;
+  private Flaw flaw;
+
+  @ParameterizedTest
+  @EnumSource
+  void onlyAFlawGivesTwoHolders(Flaw planted) {
+    flaw = planted;
+    assertThat(PROGRAMS.stream().anyMatch(this::reachesTwoHolders)).isEqualTo(flaw != Flaw.NONE);
+  }
+
+  private boolean reachesTwoHolders(List<List<LockMode>> chosen) {
+    programs = chosen;
+    State first =
+        new State(
+            Collections.nCopies(3, new Owner(Phase.NEXT, Set.of(), List.of())),
+            LockQueue.EMPTY,
+            Set.of(),
+            Lease.FIRST);
+    Set<State> seen = new HashSet<>(Set.of(first));
+    for (Deque<State> open = new ArrayDeque<>(seen); !open.isEmpty(); ) {
+      State state = open.pop();
+      if (hasTwoHolders(state)) {
+        return true;
+      }
+      List<State> next = new ArrayList<>(leaseSteps(state));
+      IntStream.range(0, 3).forEach(i -> next.addAll(steps(state, i)));
+      if (next.stream().allMatch(state::equals) && flaw == Flaw.NONE) {
+        assertThat(state.owners()).as("%s", state).allMatch(it -> it.phase() == Phase.DONE);
+      }
+      next.stream().filter(seen::add).forEach(open::push);
+    }
+    return false;
+  }
+
+  private boolean hasTwoHolders(State state) {
+    return IntStream.range(0, 3)
+        .anyMatch(i ->
+            held(state, i).stream()
+                .anyMatch(mode -> held(state, (i + 1) % 3).stream().anyMatch(mode::conflictsWith)));
+  }
+
+  private List<LockMode> held(State state, int owner) {
+    return programs.get(owner).subList(0, state.owners().get(owner).fast().size());
+  }
+
+  private static int nodeOf(int owner) {
+    return owner % 2 + 1;
+  }
+
+  private List<State> leaseSteps(State state) {
+    return switch (state.lease()) {
+      case FIRST -> {
+        Owner owner = state.owners().get(1);
+        boolean goesOn =
+            flaw == Flaw.HOLDER_OUTLIVES_ITS_LEASE
+                || (owner.phase() == Phase.NEXT && owner.fast().isEmpty());
+        yield List.of((goesOn ? state : ended(state, 1)).with(Lease.ENDED));
+      }
+      case ENDED -> List.of(state.with(Lease.WRITTEN));
+      case WRITTEN ->
+          List.of(
+              state
+                  .with(Lease.SECOND)
+                  .with(
+                      state.queue().claims().stream()
+                          .filter(it -> it.mode().isStrong() && flaw != Flaw.REJOIN_WITHOUT_READING)
+                          .map(it -> new Barrier(2, it.in(Claim.State.DRAINING)))));
+      case SECOND -> List.of();
+    };
+  }
+
+  private static State ended(State state, int index) {
+    return state.with(index, new Owner(Phase.DONE, Set.of(), List.of()));
+  }
+
+  private List<State> steps(State state, int index) {
+    Owner owner = state.owners().get(index);
+    if (owner.phase() == Phase.DONE) {
+      Stream<State> removals =
+          state.queue().claims().stream()
+              .filter(it -> it.owner() == index)
+              .map(it -> state.with(state.queue().without(it.id())));
+      Set<Barrier> lifted =
+          state.barriers().stream()
+              .filter(it -> it.claim().owner() != index)
+              .collect(Collectors.toSet());
+      return Stream.concat(
+              removals, Stream.of(new State(state.owners(), state.queue(), lifted, state.lease())))
+          .toList();
+    }
+    if (nodeOf(index) == 2 && (state.lease() == Lease.ENDED || state.lease() == Lease.WRITTEN)) {
+      return List.of();
+    }
+    if (owner.fast().size() == programs.get(index).size()) {
+      return List.of(ended(state, index));
+    }
+    LockMode mode = programs.get(index).get(owner.fast().size());
+    Claim claim =
+        new Claim(
+            new Claim.Id(index, owner.fast().size()),
+            new NodeId(nodeOf(index)),
+            index,
+            mode,
+            mode.isStrong() ? Claim.State.DRAINING : Claim.State.WAITING);
+    Set<Integer> live = state.lease() == Lease.ENDED ? Set.of(1) : Set.of(1, 2);
+    boolean readsEarly = flaw == Flaw.LEASES_READ_BEFORE_THE_CLAIM;
+    return switch (owner.phase()) {
+      case NEXT -> {
+        LocalLocks local = local(state, nodeOf(index));
+        yield List.of(
+            state.with(
+                index,
+                mode.isWeak()
+                        && local.tryFastPath(
+                            local.numbered(index).getFirst(),
+                            new Hold(TABLE.in(mode), LEASE, 0, null),
+                            true)
+                    ? granted(owner, true)
+                    : new Owner(Phase.ENTERING, readsEarly ? live : Set.of(), owner.fast())));
+      }
+      case ENTERING ->
+          List.of(
+              state
+                  .with(state.queue().with(claim, Set.copyOf(held(state, index))))
+                  .with(
+                      index,
+                      new Owner(
+                          mode.isStrong() ? Phase.ENTERED : Phase.WAITING,
+                          owner.open(),
+                          owner.fast())));
+      case ENTERED ->
+          List.of(
+              state.with(
+                  index,
+                  new Owner(Phase.DRAINING, readsEarly ? owner.open() : live, owner.fast())));
+      case DRAINING -> drainSteps(state, claim, live);
+      case WAITING ->
+          List.of(
+              state.queue().find(claim.id()).isGranted()
+                  ? state.with(index, granted(owner, false))
+                  : state.with(state.queue().withFirst(claim.id())));
+      case DONE -> throw new AssertionError();
+    };
+  }
+
+  private List<State> drainSteps(State state, Claim claim, Set<Integer> live) {
+    Owner owner = state.owners().get(claim.owner());
+    if (owner.open().isEmpty()) {
+      return List.of(
+          state
+              .with(state.queue().drained(claim.id()))
+              .with(claim.owner(), new Owner(Phase.WAITING, Set.of(), owner.fast())));
+    }
+    List<State> next = new ArrayList<>();
+    for (int node : owner.open()) {
+      Barrier barrier = new Barrier(node, claim);
+      if (live.contains(node) && !state.barriers().contains(barrier)) {
+        next.add(state.with(Stream.of(barrier)));
+      } else if (!live.contains(node) || local(state, node).inTheWay(TABLE, claim).isEmpty()) {
+        next.add(
+            state.with(
+                claim.owner(),
+                new Owner(
+                    Phase.DRAINING,
+                    owner.open().stream().filter(it -> it != node).collect(Collectors.toSet()),
+                    owner.fast())));
+      }
+    }
+    return next;
+  }
+
+  private static Owner granted(Owner owner, boolean fast) {
+    return new Owner(
+        Phase.NEXT, Set.of(), Stream.concat(owner.fast().stream(), Stream.of(fast)).toList());
+  }
+
+  private LocalLocks local(State state, int node) {
+    LocalLocks local = new LocalLocks(new NodeId(node));
+    state.barriers().stream()
+        .filter(it -> it.node() == node)
+        .forEach(it -> local.raise(TABLE, it.claim()));
+    for (int index = node - 1; index < 3; index += 2) {
+      Holder holder = new Holder(index, () -> {});
+      local.register(holder);
+      List<Boolean> fast = state.owners().get(index).fast();
+      for (int i = 0; i < fast.size(); i++) {
+        LockRequest request = TABLE.in(programs.get(index).get(i));
+        local.add(
+            holder,
+            new Hold(request, LEASE, 0, fast.get(i) ? null : new Ticket(request, null, LEASE)),
+            false);
+      }
+    }
+    return local;
+  }
+}

@@ -1,0 +1,86 @@
+package io.massifdb.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.server.node.NodeSettings;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// An advisory lock is held, or its holder is told.
+
+class AdvisoryLocksTest {
+  private final ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
+
+  private static boolean isFree(ThreeSessions.Client client, String suffix) {
+    return client.rows("SELECT pg_try_advisory_xact_lock" + suffix + "(1)").equals(List.of("t"));
+  }
+
+  @Test
+  void scopesModesAndSavepointsCountByThemselves() {
+    s.play(() -> {
+      s.a.run(
+          "SELECT pg_advisory_lock_shared(1), pg_advisory_lock_shared(1)",
+          "BEGIN",
+          "SAVEPOINT s",
+          "SELECT pg_advisory_xact_lock(1), pg_advisory_lock(1), pg_advisory_unlock(1)");
+      assertThat(isFree(s.b, "_shared")).isFalse();
+      s.a.run("ROLLBACK TO s", "SELECT pg_advisory_unlock_shared(1)");
+      assertThat(isFree(s.b, "_shared")).isTrue();
+      s.a.run("ROLLBACK");
+      assertThat(isFree(s.b, "")).isFalse();
+      assertThat(s.a.rows("SELECT pg_advisory_unlock(1), pg_advisory_unlock_shared(1)"))
+          .containsExactly("f|t");
+      assertThat(isFree(s.b, "")).isTrue();
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aLockOutlivesTheNodeThatLeadsItsQueue(boolean crashes) {
+    s.play(() -> {
+      SimulatedMachine leader = s.world.cluster().oracle();
+      int index = s.world.cluster().machines().indexOf(leader);
+      ThreeSessions.Client holder = s.another((index + 1) % 3);
+      ThreeSessions.Client other = s.another((index + 2) % 3);
+      holder.run("BEGIN", "SELECT pg_advisory_xact_lock(1)");
+      if (crashes) {
+        leader.crash();
+      } else {
+        leader.pause();
+      }
+      for (int second = 0; second < 25; second++) {
+        s.world.sleep(Duration.ofSeconds(1));
+        assertThat(isFree(other, "")).isFalse();
+      }
+      holder.run("UPDATE t SET v = 0", "COMMIT");
+      assertThat(isFree(other, "")).isTrue();
+      if (!crashes) {
+        leader.resume();
+      }
+    });
+  }
+
+  @Test
+  void aHolderThatIsCutOffLosesItsConnectionBeforeItsLock() {
+    s.play(() -> {
+      s.b.run("SELECT pg_advisory_lock(1)");
+      s.world.cluster().network().isolate(s.world.cluster().machines().get(1).id());
+      s.a.run("SELECT pg_advisory_lock(1)");
+      assertThat(s.b.outcome("SHOW lock_timeout")).matches("(57P01|08...).*");
+    });
+  }
+
+  @Test
+  void theLocksOfARestartedNodeGo() {
+    s.play(() -> {
+      s.b.run("SELECT pg_advisory_lock(1)");
+      s.world.cluster().machines().get(1).crash();
+      s.world.cluster().machines().get(1).start(false);
+      s.world.sleep(Duration.ofSeconds(15));
+      assertThat(isFree(s.a, "")).isTrue();
+    });
+  }
+}
