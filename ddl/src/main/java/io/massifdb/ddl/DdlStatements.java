@@ -122,7 +122,7 @@ public final class DdlStatements {
       Statement.RefreshMaterializedView statement, DdlContext context) {
     TableDescriptor view = materializedView(statement, context);
     context.requireOwner(view);
-    // New indexes can be ingested, but the commit must then fence the view's readers.
+    // New indexes can be ingested, but the view's readers must then wait.
     if (!statement.concurrently() && Truncation.mayMove(view)) {
       view = Truncation.emptied(view);
     }

@@ -8,9 +8,9 @@
  * <p>{@code store} validates a transaction's changes against concurrent ones, writes the
  * descriptors and announces them to all nodes. DDL must resolve by name, in the snapshot that it is
  * given, each object that it makes something depend on: those lookups are what is validated. {@code
- * lease} tracks which transactions use which version, and fences tables whose rows change meaning.
- * {@code job} holds what goes on after the statement, such as index builds and the removal of
- * dropped data.
+ * lease} tracks which transactions use which version, and {@code lock} keeps DDL and the users of
+ * its objects apart. {@code job} holds what goes on after the statement, such as index builds and
+ * the removal of dropped data.
  */
 @NullMarked
 package io.massifdb.ddl;

@@ -231,4 +231,13 @@ final class Cluster implements AutoCloseable {
   public void close() {
     started.forEach(Program::close);
   }
+
+  void pause(int node, Duration time) throws Exception {
+    running.get(node).signal("STOP");
+    try {
+      Thread.sleep(time);
+    } finally {
+      running.get(node).signal("CONT");
+    }
+  }
 }

@@ -97,9 +97,13 @@ final class Program implements AutoCloseable {
     process.destroy();
   }
 
-  /** SIGINT, as Ctrl-C sends it. */
+  /** As Ctrl-C does. */
   void interrupt() throws Exception {
-    run(out.getParent(), Map.of(), "bash", "-c", "kill -INT " + process.pid()).succeeded();
+    signal("INT");
+  }
+
+  void signal(String name) throws Exception {
+    run(out.getParent(), Map.of(), "bash", "-c", "kill -" + name + " " + process.pid()).succeeded();
   }
 
   @Override
