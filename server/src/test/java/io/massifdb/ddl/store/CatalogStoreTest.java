@@ -178,8 +178,11 @@ class CatalogStoreTest {
           "CREATE ROLE a SUPERUSER LOGIN PASSWORD 'x'",
           "CREATE ROLE b SUPERUSER LOGIN PASSWORD 'x'");
       run(first, "ALTER ROLE massif NOLOGIN", "BEGIN", "ALTER ROLE a NOLOGIN");
-      run(second, "ALTER ROLE b NOLOGIN");
-      assertThatThrownBy(() -> run(first, "COMMIT")).hasMessageContaining("role \"b\" was changed");
+      assertThatThrownBy(() -> run(second, "SET lock_timeout = 200", "ALTER ROLE b NOLOGIN"))
+          .hasMessageContaining("lock timeout");
+      run(first, "COMMIT");
+      assertThatThrownBy(() -> run(second, "RESET lock_timeout", "ALTER ROLE b NOLOGIN"))
+          .hasMessageContaining("superuser");
       run(second, "ALTER ROLE massif LOGIN");
     }
   }

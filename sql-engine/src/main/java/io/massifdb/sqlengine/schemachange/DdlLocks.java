@@ -38,7 +38,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 final class DdlLocks {
-  private static final LockName MEMBERSHIPS = LockName.name(0, "");
+  private static final LockName ROLES = LockName.name(0, "");
 
   private final Statement statement;
   private final DdlContext context;
@@ -93,11 +93,8 @@ final class DdlLocks {
         changing(each, after);
       }
     }
-    if (statement instanceof Statement.GrantRole
-        || (statement instanceof Statement.CreateRole role
-            && !role.options().memberOf().isEmpty())) {
-      // Two grants among four different roles can close a circle.
-      others.add(MEMBERSHIPS.in(LockMode.EXCLUSIVE));
+    if (addsMembers()) {
+      others.add(ROLES.in(LockMode.EXCLUSIVE));
     }
     ColumnBackfill.tables(change).forEach(id -> add(id, LockMode.ACCESS_EXCLUSIVE));
     if (fences || !DdlModes.onlyValidates(statement)) {
@@ -109,8 +106,23 @@ final class DdlLocks {
     return this;
   }
 
+  /// Two grants among four roles can close a circle.
+  private boolean addsMembers() {
+    return switch (statement) {
+      case Statement.GrantRole _ -> true;
+      case Statement.CreateRole it -> !it.options().memberOf().isEmpty();
+      case Statement.AlterRole it -> !it.options().members().isEmpty();
+
+      default -> false;
+    };
+  }
+
   private void changing(DescriptorChange change, CatalogSnapshot after) {
     writes.addWrite(change);
+    if (change.before() instanceof RoleDescriptor role && role.superuser()) {
+      // The check that one superuser is left relies on the others.
+      others.add(ROLES.in(LockMode.EXCLUSIVE));
+    }
     if (change.before() != null) {
       add(change.id(), modeOf(change));
       define(change.id());

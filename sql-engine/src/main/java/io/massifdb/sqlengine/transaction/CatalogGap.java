@@ -53,8 +53,13 @@ record CatalogGap(CatalogSnapshot used, CatalogSnapshot newest, LongUnaryOperato
         && old.properties().checkOption() == table.properties().checkOption()
         && Set.copyOf(Each.map(old.checks(), CheckConstraint::expressionSql))
             .equals(Set.copyOf(Each.map(table.checks(), CheckConstraint::expressionSql)))
+        && Each.all(old.indexes(), it -> isMaintainedAlike(it, table.findIndex(it.id()).orElse(it)))
         && foreignKeys(used, old).equals(foreignKeys(newest, table))
         && Objects.equals(PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table));
+  }
+
+  private static boolean isMaintainedAlike(IndexDescriptor old, IndexDescriptor index) {
+    return old.unique() == index.unique() && old.predicateChanged() == index.predicateChanged();
   }
 
   /// The keys from and to the table and its ancestors.
