@@ -9,8 +9,11 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.PartOfRow;
+import io.massifdb.txnlayer.Transaction;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +37,31 @@ public interface DataAccess {
 
   /// As [#getAll], but shows the running statement's writes too: for constraints.
   List<byte @Nullable []> check(List<Key> keys, Locking locking);
+
+  /// Whether [#lockRows] and checks may see later versions than the statement's other reads.
+  default boolean isReadCommitted() {
+    return false;
+  }
+
+  /// See [Transaction#lockRows].
+  default List<byte @Nullable []> lockRows(List<Key> keys, Locking locking, boolean searched) {
+    return getAll(keys, locking);
+  }
+
+  /// See [Transaction#checkBesideBuild].
+  default List<byte @Nullable []> checkBesideBuild(List<Key> keys) {
+    return check(keys, Locking.EXCLUSIVE);
+  }
+
+  /// See [Transaction#guardRepeatably].
+  default void guardRepeatably(Runnable check, int rows, @Nullable Runnable again) {
+    check.run();
+  }
+
+  /// Begins to take locks that may be given back.
+  default Claims claims() {
+    return (keys, policy) -> check(keys, new Locking(LockStrength.NO_KEY_EXCLUSIVE, policy));
+  }
 
   /// As [#check], for a foreign key, which relies on nothing but the rows being there.
   List<Boolean> arePresent(List<Key> keys);
@@ -126,6 +154,31 @@ public interface DataAccess {
   }
 
   void delete(Key key);
+
+  /// Writes or, with null, deletes the entry of a secondary index. The write of its row validates
+  /// it, so a version that the build of the index has added meanwhile is no conflict.
+  default void writeEntry(Key key, byte @Nullable [] value) {
+    if (value == null) {
+      delete(key);
+    } else {
+      put(key, value);
+    }
+  }
+
+  /// The locks since a call of [#claims]. The defaults suit data that nobody else uses.
+  interface Claims {
+    /// See [Transaction#claim].
+    List<byte @Nullable []> claim(List<Key> keys, WaitPolicy policy);
+
+    /// Whether the checks since have read at different timestamps.
+    default boolean haveMoved() {
+      return false;
+    }
+
+    default void giveBackAll() {}
+
+    default void giveBackUnwritten(List<Key> keys) {}
+  }
 
   /// The pieces of a scan's result, fetched on demand.
   interface Chunks extends AutoCloseable {

@@ -10,8 +10,10 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ConditionFailedException;
+import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.PartOfRow;
 import io.massifdb.txnlayer.ProgramFailedException;
@@ -87,7 +89,7 @@ public record TransactionAccess(
   @Override
   public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
     if (guards) {
-      return check(keys, locking);
+      return transaction.check(keys, locking.strength(), locking.waitPolicy());
     }
     return locking.locks()
         ? transaction.get(keys, locking.strength(), locking.waitPolicy())
@@ -96,17 +98,51 @@ public record TransactionAccess(
 
   @Override
   public List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
-    return guards ? check(keys, Locking.NONE) : transaction.getPart(keys, part);
+    return guards ? getAll(keys, Locking.NONE) : transaction.getPart(keys, part);
   }
 
   @Override
   public List<byte @Nullable []> check(List<Key> keys, Locking locking) {
-    return transaction.check(keys, locking.strength(), locking.waitPolicy());
+    return transaction.atPresent(
+        () -> transaction.check(keys, locking.strength(), locking.waitPolicy()));
+  }
+
+  @Override
+  public boolean isReadCommitted() {
+    return transaction.isolation() == IsolationLevel.READ_COMMITTED;
+  }
+
+  @Override
+  public List<byte @Nullable []> lockRows(List<Key> keys, Locking locking, boolean searched) {
+    return guards
+        ? getAll(keys, locking)
+        : transaction.lockRows(keys, locking.strength(), locking.waitPolicy(), searched);
+  }
+
+  @Override
+  public List<byte @Nullable []> checkBesideBuild(List<Key> keys) {
+    return transaction.checkBesideBuild(keys);
+  }
+
+  @Override
+  public void guardRepeatably(Runnable check, int rows, @Nullable Runnable again) {
+    transaction.guardRepeatably(check, rows, again);
+  }
+
+  @Override
+  public Claims claims() {
+    return new ClaimsSince(transaction, transaction.lockStep(), transaction.moves());
+  }
+
+  /// The same access with plain reads, for [Transaction#checkRepeatably].
+  public TransactionAccess withoutGuards() {
+    return new TransactionAccess(
+        transaction, checksAtCommit, false, null, usage, journal, rowMoves);
   }
 
   @Override
   public List<Boolean> arePresent(List<Key> keys) {
-    return transaction.arePresent(keys);
+    return transaction.atPresent(() -> transaction.arePresent(keys));
   }
 
   @Override
@@ -194,7 +230,7 @@ public record TransactionAccess(
     if (!checksAtCommit) {
       List<Key> keys = entries.stream().map(KeyValue::key).toList();
       List<byte @Nullable []> present =
-          transaction.check(keys, LockStrength.NO_KEY_EXCLUSIVE, Locking.NONE.waitPolicy());
+          isReadCommitted() ? claims().claim(keys, WaitPolicy.WAIT) : check(keys, Locking.TO_WRITE);
       for (int i = 0; i < keys.size(); i++) {
         if (present.get(i) != null) {
           return keys.get(i);
@@ -218,6 +254,37 @@ public record TransactionAccess(
   @Override
   public void delete(Key key) {
     transaction.delete(key, transaction.readTimestamp());
+  }
+
+  @Override
+  public void writeEntry(Key key, byte @Nullable [] value) {
+    if (value == null) {
+      transaction.delete(key, null);
+    } else {
+      transaction.put(key, value, null);
+    }
+  }
+
+  private record ClaimsSince(Transaction transaction, long step, long moves) implements Claims {
+    @Override
+    public List<byte @Nullable []> claim(List<Key> keys, WaitPolicy policy) {
+      return transaction.atPresent(() -> transaction.claim(keys, policy));
+    }
+
+    @Override
+    public boolean haveMoved() {
+      return transaction.moves() != moves;
+    }
+
+    @Override
+    public void giveBackAll() {
+      transaction.unlockSince(step);
+    }
+
+    @Override
+    public void giveBackUnwritten(List<Key> keys) {
+      transaction.unlockUnwritten(keys, step);
+    }
   }
 
   private record CursorChunks(ScanCursor cursor) implements Chunks {

@@ -58,6 +58,9 @@ public enum FormatFeature {
   /// Any field of a descriptor with a number from 2000 on.
   DESCRIPTOR_FIELDS_FROM_2000(8),
 
+  /// Row locks that depend on whether the row exists, and that are weakened again.
+  CONDITIONAL_ROW_LOCKS(9),
+
   /// Lock queues alone guard tables and advisory locks, without the fences and key locks that older
   /// nodes heed.
   LOCK_QUEUES(9);

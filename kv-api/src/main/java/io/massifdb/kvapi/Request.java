@@ -53,7 +53,12 @@ public sealed interface Request {
    * Newest version at or below S. With a lock, the newest version must be at or below S: else
    * Refused.
    */
-  record Get(Key key, LockStrength lock, WaitPolicy waitPolicy) implements Request {
+  record Get(Key key, LockStrength lock, WaitPolicy waitPolicy, LockCondition condition)
+      implements Request {
+    public Get(Key key, LockStrength lock, WaitPolicy waitPolicy) {
+      this(key, lock, waitPolicy, LockCondition.ALWAYS);
+    }
+
     public Get(Key key) {
       this(key, LockStrength.NONE, WaitPolicy.WAIT);
     }
@@ -276,11 +281,12 @@ public sealed interface Request {
    * Drops the in-memory locks of the header's transaction in the span.
    *
    * @param goesOn the transaction may take further locks; else late requests of it take none
+   * @param kept what a transaction that goes on keeps of each lock
    */
-  record ReleaseLocks(KeySpan span, boolean goesOn) implements Request {
+  record ReleaseLocks(KeySpan span, boolean goesOn, LockStrength kept) implements Request {
     /** Of a transaction that has ended. */
     public ReleaseLocks(KeySpan span) {
-      this(span, false);
+      this(span, false, LockStrength.NONE);
     }
   }
 

@@ -78,6 +78,10 @@ public final class MessageWriter {
     return handedOver + size;
   }
 
+  public boolean canRewind(long mark) {
+    return mark >= handedOver;
+  }
+
   /** Takes back what was written since the mark; false when it is too late. */
   public boolean rewind(long mark) {
     if (mark < handedOver) {

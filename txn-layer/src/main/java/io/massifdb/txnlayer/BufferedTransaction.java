@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +144,7 @@ final class BufferedTransaction implements Transaction {
     state.statementStart = state.buffer.position();
     state.statementHasRead = false;
     state.keptSnapshot = null;
-    state.reads.addUnwritten();
+    state.statementStep = state.undoStep();
     state.inFirstStatement = !state.hasRead && !hasWrites();
     if (!state.ahead.statementBegins()) {
       state.endSnapshot();
@@ -156,7 +157,20 @@ final class BufferedTransaction implements Transaction {
     if (state.isolation != IsolationLevel.READ_COMMITTED) {
       state.forgetReads();
     }
+    state.forgetGuardsSince(state.statementStep);
     beginStatement();
+  }
+
+  @Override
+  public <T extends @Nullable Object> T restartable(
+      BooleanSupplier possible, Supplier<T> statement) {
+    BooleanSupplier before = state.mayRestart;
+    state.mayRestart = possible;
+    try {
+      return statement.get();
+    } finally {
+      state.mayRestart = before;
+    }
   }
 
   @Override
@@ -212,6 +226,65 @@ final class BufferedTransaction implements Transaction {
   @Override
   public List<Boolean> arePresent(List<Key> keys) {
     return points.arePresent(keys);
+  }
+
+  @Override
+  public List<byte @Nullable []> lockRows(
+      List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
+    return state.isolation == IsolationLevel.READ_COMMITTED
+        ? points.lockNewest(keys, lock, waitPolicy, searched)
+        : get(keys, lock, waitPolicy);
+  }
+
+  @Override
+  public List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy) {
+    return points.claim(keys, waitPolicy);
+  }
+
+  @Override
+  public List<byte @Nullable []> checkBesideBuild(List<Key> keys) {
+    return state.isolation == IsolationLevel.REPEATABLE_READ
+        ? points.checkNewest(keys)
+        : atPresent(() -> check(keys, LockStrength.EXCLUSIVE, WaitPolicy.WAIT));
+  }
+
+  @Override
+  public <T extends @Nullable Object> T atPresent(Supplier<T> checks) {
+    return state.atPresent(checks);
+  }
+
+  @Override
+  public long moves() {
+    return state.moves;
+  }
+
+  @Override
+  public void checkRepeatably(Runnable check, Runnable again) {
+    state.checks.run(check, again);
+  }
+
+  @Override
+  public void guardRepeatably(Runnable check, int rows, @Nullable Runnable again) {
+    state.checks.runGuarding(check, rows, again);
+  }
+
+  @Override
+  public long lockStep() {
+    return state.step();
+  }
+
+  @Override
+  public void unlockSince(long step) {
+    state.ahead.end();
+    state.forgetGuardsSince(step);
+    state.held.giveBackSince(Math.max(step, state.lastingStep));
+  }
+
+  @Override
+  public void unlockUnwritten(List<Key> keys, long step) {
+    state.held.giveBack(
+        keys.stream().filter(key -> state.buffer.visible(key, Integer.MAX_VALUE) == null).toList(),
+        step);
   }
 
   @Override
@@ -290,8 +363,7 @@ final class BufferedTransaction implements Transaction {
     beforeWrite(key);
     limitRow(key, value);
     state.gateway.sender().writeGate().pass(key);
-    state.buffer.put(key, value, readAt);
-    state.reads.written(key, readAt);
+    state.buffer.put(key, value, state.guards.handToWrite(key, readAt));
     limitBuffer();
   }
 
@@ -304,8 +376,10 @@ final class BufferedTransaction implements Transaction {
     if (own == null) {
       if (isLockedAndAbsent(key)) {
         // A row that is there at the commit came after a lock was lost: a conflict, no duplicate.
-        state.buffer.put(key, value, state.snapshot());
+        state.buffer.put(key, value, state.guards.handToWrite(key, state.snapshot()));
       } else {
+        state.guards.forget(key, state.lastUndoStep); // the condition stands for it
+
         state.buffer.insert(key, value);
       }
     } else {
@@ -339,8 +413,7 @@ final class BufferedTransaction implements Transaction {
       }
       state.buffer.deleteChecked(key, state.snapshot());
     } else {
-      state.buffer.put(key, null, readAt);
-      state.reads.written(key, readAt);
+      state.buffer.put(key, null, state.guards.handToWrite(key, readAt));
     }
     limitBuffer();
   }
@@ -382,13 +455,14 @@ final class BufferedTransaction implements Transaction {
   @Override
   public Savepoint savepoint() {
     state.mark(state.buffer.position());
-    return new Savepoint(state.buffer.position());
+    return new Savepoint(state.buffer.position(), state.undoStep());
   }
 
   @Override
   public void rollbackTo(Savepoint savepoint) {
     truncate(savepoint.sequence());
     state.unmarkAfter(savepoint.sequence());
+    unlockSince(savepoint.step());
   }
 
   @Override
@@ -420,7 +494,7 @@ final class BufferedTransaction implements Transaction {
         state.failIfCancelled();
       }
       return committer.commit();
-    } catch (TransactionException e) {
+    } catch (RuntimeException e) {
       speculative.end(true);
       releaseLocks();
       throw e;

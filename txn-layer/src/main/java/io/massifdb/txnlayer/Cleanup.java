@@ -34,6 +34,9 @@ final class Cleanup {
    */
   private static final Duration RELEASE_WAIT = Duration.ofMillis(200);
 
+  /** Longer, because a release that comes late could drop a lock that was taken again. */
+  private static final Duration GIVE_BACK_WAIT = Duration.ofSeconds(2);
+
   private static final int RESOLVED_WITH_RECORD_MAX = 128;
 
   private final RangeSender sender;
@@ -63,7 +66,7 @@ final class Cleanup {
       List<KeySpan> written,
       List<KeySpan> locked) {
     spawn(() -> {
-      release(header, locked, false);
+      release(header, locked);
       Key anchor = anchor(header);
       List<KeySpan> rest =
           recordForm == null ? null : commitAndResolve(header, recordForm, written);
@@ -145,7 +148,7 @@ final class Cleanup {
 
   void releaseLocks(TransactionHeader header, List<KeySpan> locked) {
     if (!locked.isEmpty()) {
-      spawn(() -> release(header, locked, false));
+      spawn(() -> release(header, locked));
     }
   }
 
@@ -154,24 +157,26 @@ final class Cleanup {
    * SKIP LOCKED, which must find them.
    */
   void releaseLocksAndWait(TransactionHeader header, List<KeySpan> locked) {
-    releaseAndWait(header, locked, false);
+    sendAndWait(header, releases(locked), RELEASE_WAIT);
   }
 
   /** Likewise, for a transaction that goes on. */
-  void giveBackLocks(TransactionHeader header, List<KeySpan> locked) {
-    releaseAndWait(header, locked, true);
+  void giveBackLocks(TransactionHeader header, List<Request> releases) {
+    if (!releases.isEmpty()) {
+      sendAndWait(header, releases, GIVE_BACK_WAIT);
+    }
   }
 
-  private void releaseAndWait(TransactionHeader header, List<KeySpan> locked, boolean goesOn) {
+  private void sendAndWait(TransactionHeader header, List<Request> releases, Duration limit) {
     CompletableFuture<Void> released = new CompletableFuture<>();
     spawn(() -> {
       try {
-        release(header, locked, goesOn);
+        sender.sendAcross(header, releases, BUDGET, null);
       } finally {
         released.complete(null);
       }
     });
-    await(released, RELEASE_WAIT);
+    await(released, limit);
   }
 
   private void await(CompletableFuture<?> future, Duration limit) {
@@ -182,12 +187,14 @@ final class Cleanup {
     }
   }
 
-  private void release(TransactionHeader header, List<KeySpan> locked, boolean goesOn) {
+  private void release(TransactionHeader header, List<KeySpan> locked) {
     if (!locked.isEmpty()) {
-      List<Request> requests = new ArrayList<>();
-      locked.forEach(span -> requests.add(new Request.ReleaseLocks(span, goesOn)));
-      sender.sendAcross(header, requests, BUDGET, null);
+      sender.sendAcross(header, releases(locked), BUDGET, null);
     }
+  }
+
+  private static List<Request> releases(List<KeySpan> locked) {
+    return locked.stream().<Request>map(Request.ReleaseLocks::new).toList();
   }
 
   /** A large transaction is resolved as background work: readers pass its intents meanwhile. */

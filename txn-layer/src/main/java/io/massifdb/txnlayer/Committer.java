@@ -56,7 +56,7 @@ final class Committer {
     if (state.buffer.isEmpty()) {
       // An UPDATE to what a row is already writes nothing: a lock that was lost must still be
       // found.
-      if (!state.reads.isEmpty()
+      if (!state.validatedReads().isEmpty()
           && !refresher.refreshForCommit(state.lastHeader().readTimestamp())) {
         throw conflict();
       }
@@ -222,12 +222,13 @@ final class Committer {
     /** The reads that the leaseholder may refresh itself, should S not be possible (F7). */
     private CommitForm.OnePhase onePhaseForm(KeySpan range) {
       List<KeySpan> here = new ArrayList<>();
-      boolean elsewhere = false;
+      // Only the gateway can repeat a check.
+      boolean elsewhere = !state.checks.reads().isEmpty();
       for (Key key : refresher.looselyRead()) {
         elsewhere |= !offersLoose || !range.contains(key);
         here.add(KeySpan.of(key));
       }
-      for (ReadSpan read : state.reads.all()) {
+      for (ReadSpan read : state.validatedReads()) {
         if (refresher.isValidatedByWrite(read)) {
           continue;
         }
@@ -347,7 +348,7 @@ final class Committer {
     private CommitResult commitRecordAt(Timestamp at) {
       Timestamp target = at;
       while (true) {
-        TransactionException invalid = refreshed(target);
+        RuntimeException invalid = refreshed(target);
         if (invalid != null) {
           return settled(record.abort(), invalid);
         }
@@ -388,16 +389,16 @@ final class Committer {
       }
     }
 
-    private @Nullable TransactionException refreshed(Timestamp to) {
+    private @Nullable RuntimeException refreshed(Timestamp to) {
       try {
         return refresher.refreshForCommit(to) ? null : conflict();
-      } catch (TransactionException e) {
+      } catch (RuntimeException e) {
         return e;
       }
     }
 
     /** The end by a found-out fate; {@code otherwise}: what to throw when it is aborted. */
-    private CommitResult settled(Fate fate, TransactionException otherwise) {
+    private CommitResult settled(Fate fate, RuntimeException otherwise) {
       return switch (fate) {
         case Fate.Committed(Timestamp at) -> done(at, null);
         case Fate.Aborted() -> {

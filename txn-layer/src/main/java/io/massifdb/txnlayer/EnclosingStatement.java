@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public final class EnclosingStatement implements AutoCloseable {
   private final TransactionState state;
   private final int position;
+  private final long step;
   private final boolean hasRead;
   private final boolean first;
   private final @Nullable Timestamp snapshot;
@@ -18,12 +19,11 @@ public final class EnclosingStatement implements AutoCloseable {
   EnclosingStatement(TransactionState state) {
     this.state = state;
     this.position = state.statementStart;
+    this.step = state.statementStep;
     this.hasRead = state.statementHasRead;
     this.first = state.inFirstStatement;
     this.snapshot =
-        state.isolation == IsolationLevel.READ_COMMITTED && hasRead
-            ? state.snapshot()
-            : state.keptSnapshot;
+        state.isolation == IsolationLevel.READ_COMMITTED ? state.snapshot() : state.keptSnapshot;
     state.ahead.end();
     state.pin(position);
   }
@@ -33,6 +33,7 @@ public final class EnclosingStatement implements AutoCloseable {
     state.ahead.end();
     state.unpin(position);
     state.statementStart = position;
+    state.statementStep = step;
     state.statementHasRead |= hasRead;
     state.inFirstStatement = first;
     state.keptSnapshot = snapshot;

@@ -42,7 +42,8 @@ final class FoundRows {
   /** Whether the check of a foreign key has nothing left to ask: no value, and no lock. */
   boolean suffices(Key key) {
     return contains(key)
-        && (state.presenceLock(1) == LockStrength.NONE || state.locked.containsKey(key));
+        && (state.presenceLock(1) == LockStrength.NONE
+            || state.held.holds(key, LockStrength.KEY_SHARED));
   }
 
   /** As {@link #suffices}; if so, the row has to be there at the commit. */

@@ -1,5 +1,6 @@
 package io.massifdb.txnlayer;
 
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
@@ -14,14 +15,14 @@ import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import io.massifdb.txnlayer.snapshots.SnapshotHandover;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 
 /** The transactions of one node. Thread-safe. */
 public final class GatewayTransactions implements TransactionCoordinator {
   private final Gateway gateway;
   private final SnapshotHandover handover;
-  private volatile BooleanSupplier keyLocks = () -> false;
+  private volatile Predicate<FormatFeature> isActive = _ -> false;
 
   public GatewayTransactions(
       NodeId self,
@@ -48,16 +49,14 @@ public final class GatewayTransactions implements TransactionCoordinator {
   @Override
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
     TransactionState state = new TransactionState(gateway, isolation, readOnly);
-    state.hasKeyLocks = keyLocks.getAsBoolean();
+    state.hasKeyLocks = isActive.test(FormatFeature.KEY_LOCKS);
+    state.hasConditionalLocks = isActive.test(FormatFeature.CONDITIONAL_ROW_LOCKS);
     return new BufferedTransaction(state);
   }
 
-  /**
-   * Says whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. Until they do, the next stronger
-   * locks stand for them, and {@link Transaction#arePresent} takes none.
-   */
-  public void useKeyLocksWhen(BooleanSupplier known) {
-    keyLocks = known;
+  /** Transactions that begin from now on use the features that all nodes know. */
+  public void useFeaturesWhen(Predicate<FormatFeature> active) {
+    isActive = active;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Answer.Reason;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -24,12 +25,14 @@ final class PointReads {
 
   private final TransactionState state;
   private final SnapshotMover mover;
+  private final LockingGets gets;
   private final SpeculativeLocks speculative;
 
   PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
     this.speculative = speculative;
     this.state = state;
     this.mover = mover;
+    this.gets = new LockingGets(state);
   }
 
   /** {@code check}: sees the running statement's writes and is guarded. */
@@ -39,14 +42,75 @@ final class PointReads {
   }
 
   List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
-    return get(keys, new Spec(LockStrength.NONE, WaitPolicy.WAIT, false, false, part));
+    return get(
+        keys,
+        new Spec(LockStrength.NONE, WaitPolicy.WAIT, false, false, part, LockCondition.ALWAYS));
   }
 
   List<Boolean> arePresent(List<Key> keys) {
     LockStrength lock = state.presenceLock(keys.size());
-    return get(keys, new Spec(lock, WaitPolicy.WAIT, true, true)).stream()
-        .map(Objects::nonNull)
-        .toList();
+    Spec spec = new Spec(lock, WaitPolicy.WAIT, true, true);
+    List<byte @Nullable []> values = get(keys, spec);
+    if (state.readsPresent && values.contains(null)) {
+      state.advancePresent(); // the parent may have come since the statement began
+      values = get(keys, spec);
+    }
+    return values.stream().map(Objects::nonNull).toList();
+  }
+
+  List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy) {
+    return get(
+        keys,
+        conditional(LockStrength.NO_KEY_EXCLUSIVE, waitPolicy, true, LockCondition.IF_ABSENT));
+  }
+
+  private Spec conditional(
+      LockStrength lock, WaitPolicy waitPolicy, boolean check, LockCondition condition) {
+    return new Spec(
+        state.usable(lock),
+        waitPolicy,
+        check,
+        false,
+        null,
+        state.hasConditionalLocks ? condition : LockCondition.ALWAYS);
+  }
+
+  /** See {@link Transaction#lockRows}. */
+  List<byte @Nullable []> lockNewest(
+      List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
+    Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
+    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
+    List<Integer> open = fillKnown(keys, values, state.statementStart, spec);
+    List<Integer> changed =
+        open.isEmpty() ? open : round(keys, open, values, state.statementStart, spec, true);
+    if (!changed.isEmpty()) {
+      state.advancePresent();
+      List<byte @Nullable []> newest =
+          state.atPresent(() -> get(changed.stream().map(keys::get).toList(), spec));
+      if (searched
+          && waitPolicy != WaitPolicy.SKIP_LOCKED
+          && newest.contains(null)
+          && state.mayRestart.getAsBoolean()) {
+        throw mover.conflict();
+      }
+      for (int i = 0; i < changed.size(); i++) {
+        values[changed.get(i)] = newest.get(i);
+      }
+    }
+    return Arrays.asList(values);
+  }
+
+  /** A check under exclusive locks that reads above S where it must, and leaves S alone. */
+  List<byte @Nullable []> checkNewest(List<Key> keys) {
+    Spec spec = new Spec(LockStrength.EXCLUSIVE, WaitPolicy.WAIT, true, false);
+    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
+    List<Integer> open = fillKnown(keys, values, Integer.MAX_VALUE, spec);
+    for (boolean first = true; !open.isEmpty(); first = false) {
+      state.readingAt(
+          first ? state.snapshot() : state.draw(),
+          () -> open.retainAll(round(keys, open, values, Integer.MAX_VALUE, spec, true)));
+    }
+    return Arrays.asList(values);
   }
 
   private List<byte @Nullable []> get(List<Key> keys, Spec spec) {
@@ -54,6 +118,30 @@ final class PointReads {
     boolean check = spec.check();
     int position = check ? Integer.MAX_VALUE : state.statementStart;
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
+    List<Integer> open = fillKnown(keys, values, position, spec);
+    if (speculative.areAllowed() && spec.isPlain() && readSpeculatively(keys, open, values, spec)) {
+      return Arrays.asList(values);
+    }
+    while (!open.isEmpty()) {
+      // Without refreshes the whole call is repeated at the new S: what it read at the old is void.
+      open =
+          round(keys, open, values, position, spec, state.isolation == IsolationLevel.SERIALIZABLE);
+      if (!open.isEmpty()) {
+        boolean valuesStay =
+            lock != LockStrength.KEY_SHARED && spec.condition() == LockCondition.ALWAYS;
+        mover.move(valuesStay ? open.stream().map(keys::get).toList() : List.of(), lock);
+        open =
+            state.isolation == IsolationLevel.SERIALIZABLE
+                ? stillUnknown(keys, open, values, position, spec)
+                : remaining(keys, position, spec);
+      }
+    }
+    return Arrays.asList(values);
+  }
+
+  /** Takes the values that the gateway has; returns the places of the keys to ask for. */
+  private List<Integer> fillKnown(
+      List<Key> keys, byte[] @Nullable [] values, int position, Spec spec) {
     List<Integer> open = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       WriteBuffer.Write own = state.buffer.visible(keys.get(i), position);
@@ -63,7 +151,7 @@ final class PointReads {
       if (own == null && spec.presenceOnly() && state.found.relyOn(keys.get(i))) {
         values[i] = PRESENT;
       } else if (own == null || spec.locksOwnWrites()) {
-        LockedRows.Row known = lockedBefore(keys.get(i), lock, check);
+        LockedRows.Row known = lockedBefore(keys.get(i), spec.lock(), spec.check());
         if (known == null) {
           open.add(i);
         } else if (own == null) {
@@ -71,21 +159,7 @@ final class PointReads {
         }
       }
     }
-    if (speculative.areAllowed() && spec.isPlain() && readSpeculatively(keys, open, values, spec)) {
-      return Arrays.asList(values);
-    }
-    while (!open.isEmpty()) {
-      open = round(keys, open, values, position, spec);
-      if (!open.isEmpty()) {
-        boolean valuesStay = lock != LockStrength.KEY_SHARED;
-        mover.move(valuesStay ? open.stream().map(keys::get).toList() : List.of(), lock);
-        open =
-            state.isolation == IsolationLevel.SERIALIZABLE
-                ? stillUnknown(keys, open, values, position, spec)
-                : remaining(keys, position, spec);
-      }
-    }
-    return Arrays.asList(values);
+    return open;
   }
 
   /** False when the keys are still to be read, without a lock. */
@@ -217,7 +291,7 @@ final class PointReads {
   byte @Nullable [] getBeneath(Key key) {
     byte[] @Nullable [] value = new byte[1] @Nullable [];
     Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
-    round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec);
+    round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec, true);
     return value[0];
   }
 
@@ -249,9 +323,10 @@ final class PointReads {
       WaitPolicy waitPolicy,
       boolean check,
       boolean presenceOnly,
-      @Nullable PartOfRow part) {
+      @Nullable PartOfRow part,
+      LockCondition condition) {
     Spec(LockStrength lock, WaitPolicy waitPolicy, boolean check, boolean presenceOnly) {
-      this(lock, waitPolicy, check, presenceOnly, null);
+      this(lock, waitPolicy, check, presenceOnly, null, LockCondition.ALWAYS);
     }
 
     /** What was written without a lock gets one; a parent of the transaction's own needs none. */
@@ -274,72 +349,88 @@ final class PointReads {
     return open;
   }
 
-  /** One round; returns what must be read again at a later S. */
+  /**
+   * One round; returns what must be read again at a later S.
+   *
+   * @param keepsRest the other keys are not read again then
+   */
   private List<Integer> round(
-      List<Key> keys, List<Integer> open, byte[] @Nullable [] values, int position, Spec spec) {
+      List<Key> keys,
+      List<Integer> open,
+      byte[] @Nullable [] values,
+      int position,
+      Spec spec,
+      boolean keepsRest) {
     List<Request> requests = new ArrayList<>(open.size());
     for (int i : open) {
-      requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy()));
+      requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy(), spec.condition()));
     }
     if (spec.lock() != LockStrength.NONE) {
       // Others may meet the first lock while this round still waits for the next.
       requests.forEach(request -> state.watcher.locks(request.span()));
     }
     List<RoutedAnswer> answers = ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec);
-    if (spec.lock() != LockStrength.NONE) {
-      // Before a refusal of one range is thrown: the others may have granted theirs.
-      requests.forEach(request -> state.noteLocked(request.span(), spec.lock()));
-    }
     state.writeThrough.requireAlive();
-    List<Key> absent = new ArrayList<>();
-    List<Key> present = new ArrayList<>();
     List<Integer> again = new ArrayList<>();
+    List<RoutedAnswer> read = new ArrayList<>();
     for (RoutedAnswer routed : answers) {
       int at = open.get(routed.index());
-      Key key = keys.get(at);
+      boolean own = state.buffer.visible(keys.get(at), position) != null;
+      // Such a check wants only the lock: the write has its own validation.
+      boolean counts = !(own && spec.check());
       if (routed.answer() instanceof Answer.Value value) {
-        byte[] found = value.value();
-        if (state.buffer.visible(key, position) == null) {
-          values[at] = found;
+        if (!own) {
+          values[at] = value.value();
         }
-        (found == null ? absent : present).add(key);
-        keepLocked(key, found, spec.lock());
-      } else if (mustMove(routed.answer(), spec)) {
+        if (LockingGets.isGranted(routed)) {
+          keepLocked(keys.get(at), value.value(), spec.lock());
+        }
+        if (counts) {
+          read.add(routed);
+        }
+      } else if (mustMove(routed.answer(), spec) && counts) {
         again.add(at);
       }
     }
-    // Without refreshes the whole call is repeated at the new S: what it read at the old is void.
-    if (again.isEmpty() || state.isolation == IsolationLevel.SERIALIZABLE) {
-      boolean locks = spec.lock() != LockStrength.NONE;
-      if (spec.presenceOnly()) {
-        present.forEach(state::notePresent);
-      } else if (spec.part() != null) {
-        open.stream()
-            .filter(i -> values[i] != null)
-            .forEach(i -> state.noteRow(keys.get(i), values[i], spec.part()));
-      } else if (locks && !spec.check()) {
-        present.forEach(key -> state.noteLockedRow(key, spec.lock()));
-      } else {
-        present.forEach(key -> state.noteRead(KeySpan.of(key), spec.check()));
-      }
-      present.forEach(state.found::add);
-      // A row that was left out reads as absent, which nobody relies on.
-      if (!locks || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
-        absent.forEach(key -> state.noteRead(KeySpan.of(key), spec.check()));
-      }
+    if (again.isEmpty() || keepsRest) {
+      read.forEach(
+          it -> note(it.request().span().start(), ((Answer.Value) it.answer()).value(), spec));
     }
     return again;
+  }
+
+  private void note(Key key, byte @Nullable [] value, Spec spec) {
+    boolean locks = spec.lock() != LockStrength.NONE;
+    if (value == null) {
+      // A row that was left out reads as absent, which nobody relies on. Nor does anybody rely on a
+      // missing parent below SERIALIZABLE: the statement fails, or the key is checked again.
+      if (!locks || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
+        state.noteRead(KeySpan.of(key), spec.check() && !spec.presenceOnly());
+      }
+      return;
+    }
+    boolean isTaken = spec.condition() == LockCondition.IF_ABSENT;
+    if (spec.presenceOnly() || (isTaken && state.isolation == IsolationLevel.SERIALIZABLE)) {
+      state.notePresent(key);
+    } else if (spec.part() != null) {
+      state.noteRow(key, value, spec.part());
+    } else if (locks && !spec.check()) {
+      state.noteLockedRow(key, spec.lock());
+    } else {
+      state.noteRead(KeySpan.of(key), spec.check() && !isTaken);
+    }
+    state.found.add(key);
   }
 
   private List<RoutedAnswer> ask(List<Request> requests, int position, Spec spec) {
     List<RoutedAnswer> fetched = state.ahead.answer(requests, position);
     if (fetched != null) {
-      return fetched;
+      return gets.noted(fetched);
     }
     Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
     return first != null
-        ? List.of(new RoutedAnswer(0, requests.getFirst(), first))
-        : state.sendPatiently(state.header(position), requests, state.cancellation);
+        ? gets.noted(List.of(new RoutedAnswer(0, requests.getFirst(), first)))
+        : gets.send(state.header(position), requests);
   }
 
   private void keepLocked(Key key, byte @Nullable [] found, LockStrength lock) {

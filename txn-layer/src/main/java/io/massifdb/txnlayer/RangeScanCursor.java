@@ -15,6 +15,8 @@ import io.massifdb.txnlayer.routing.Deadline;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 import io.massifdb.txnlayer.routing.SendOutcome;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +55,22 @@ final class RangeScanCursor implements ScanCursor {
 
   private boolean closed;
 
+  private final SpeculativeLocks speculative;
+
+  /** Rows that matched at S and are locked, whose newest versions come before the next page. */
+  private final Deque<RangeScanCursor> retests = new ArrayDeque<>();
+
+  private Pass pass = Pass.USUAL;
+
+  /** How the next page is read. Only a locking scan at READ COMMITTED leaves the usual way. */
+  private enum Pass {
+    USUAL,
+    /** Its rows are locked, and some have changed. The weakest lock names them all the same. */
+    FOR_KEYS,
+    /** It cannot be had at the statement's snapshot. */
+    AT_PRESENT
+  }
+
   RangeScanCursor(
       TransactionState state,
       SnapshotMover mover,
@@ -60,6 +78,7 @@ final class RangeScanCursor implements ScanCursor {
       SpeculativeLocks speculative,
       ScanSpec spec) {
     this.behind = behind;
+    this.speculative = speculative;
     this.rowKeys = behind.areOfUse() ? spec.rowKeys() : null;
     this.state = state;
     this.mover = mover;
@@ -78,11 +97,19 @@ final class RangeScanCursor implements ScanCursor {
   @Override
   public @Nullable ScanChunk next(long rowsMax) {
     pageRows = rowsMax == 0 || (rowsLeft > 0 && rowsLeft < rowsMax) ? rowsLeft : rowsMax;
-    while (rest != null) {
+    while (rest != null || !retests.isEmpty()) {
+      ScanChunk retested = nextRetested();
+      KeySpans todo = rest;
+      if (retested != null || todo == null) {
+        return retested;
+      }
       if (fittingRows > 0 && (pageRows == 0 || pageRows > fittingRows)) {
         pageRows = fittingRows;
       }
-      ScanChunk chunk = page(rest);
+      ScanChunk chunk =
+          pass == Pass.AT_PRESENT || spec.seesOwnStatement()
+              ? state.<@Nullable ScanChunk>atPresent(() -> page(todo))
+              : page(todo);
       if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs) && pairs.isEmpty()) {
         continue;
       }
@@ -93,8 +120,59 @@ final class RangeScanCursor implements ScanCursor {
     return null;
   }
 
+  private @Nullable ScanChunk nextRetested() {
+    while (!retests.isEmpty()) {
+      ScanChunk chunk = state.<@Nullable ScanChunk>atPresent(() -> retests.getFirst().next(0));
+      if (chunk instanceof ScanChunk.Output output) {
+        count(output.rows());
+        return chunk;
+      }
+      retests.removeFirst().close();
+    }
+    return null;
+  }
+
+  /** The page's rows are locked, and one has a version above S. */
+  private void metNewerVersion() {
+    if (state.isolation != IsolationLevel.READ_COMMITTED
+        || state.readsPresent
+        || spec.program() == null
+        || spec.guard()) {
+      mover.move();
+    } else if (pass == Pass.USUAL
+        && state.hasKeyLocks
+        && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
+      if (spec.reverse() && (pageRows == 0 || pageRows > FITTING_ROWS_FIRST)) {
+        fittingRows = FITTING_ROWS_FIRST; // each row of the page will take a request
+      } else {
+        pass = Pass.FOR_KEYS;
+      }
+    } else if (state.mayRestart.getAsBoolean()) {
+      // A row that is gone may have another key now, which only a later snapshot shows.
+      pass = Pass.USUAL;
+      mover.move();
+    } else {
+      pass = Pass.AT_PRESENT;
+      state.advancePresent();
+    }
+  }
+
+  private void retest(List<Key> keys) {
+    if (keys.isEmpty()) {
+      return;
+    }
+    state.advancePresent();
+    // Several spans are read in key order only.
+    List<List<Key>> groups = spec.reverse() ? keys.stream().map(List::of).toList() : List.of(keys);
+    for (List<Key> group : groups) {
+      retests.add(new RangeScanCursor(state, mover, behind, speculative, spec.ofRows(group)));
+    }
+  }
+
   @Override
   public void close() {
+    retests.forEach(RangeScanCursor::close);
+    retests.clear();
     if (!closed) {
       closed = true;
       state.unmark(position);
@@ -235,7 +313,8 @@ final class RangeScanCursor implements ScanCursor {
   }
 
   private Request request(KeySpans part, long rowLimit, List<KeyValue> overlay) {
-    return request(part, rowLimit, overlay, spec.lock(), spec.waitPolicy());
+    LockStrength lock = pass == Pass.FOR_KEYS ? LockStrength.KEY_SHARED : spec.lock();
+    return request(part, rowLimit, overlay, lock, spec.waitPolicy());
   }
 
   private Request request(
@@ -334,6 +413,13 @@ final class RangeScanCursor implements ScanCursor {
       return new ScanChunk.Pairs(pairs);
     }
     if (answer instanceof Answer.Output page) {
+      boolean forKeys = pass == Pass.FOR_KEYS;
+      pass = Pass.USUAL;
+      if (forKeys) {
+        advance(part, page.resume(), 0, page.visited());
+        retest(page.locked());
+        return null;
+      }
       page.locked().forEach(this::noteRow);
       if (rowKeys != null) {
         behind.keep(page.rowsBehind());
@@ -352,7 +438,7 @@ final class RangeScanCursor implements ScanCursor {
     if (answer instanceof Answer.Refused refused) {
       state.failIfCancelled();
       if (refused.reason() == Answer.Reason.NEWER_VERSION) {
-        mover.move();
+        metNewerVersion();
         return null;
       }
       // A program computes many rows at once, and may make them much wider than they are stored.
@@ -397,15 +483,19 @@ final class RangeScanCursor implements ScanCursor {
       read.all().forEach(this::noteSpan);
     }
     rest = left == null ? null : todo.within(left);
+    count(rows);
+    if (rest != null && covered != null && mayReadAhead()) {
+      ahead.learn(covered, visited, resume != null);
+      readAhead(rest.hull());
+    }
+  }
+
+  private void count(long rows) {
     if (spec.rowLimit() > 0) {
       rowsLeft -= rows;
       if (rowsLeft <= 0) {
         rest = null;
       }
-    }
-    if (rest != null && covered != null && mayReadAhead()) {
-      ahead.learn(covered, visited, resume != null);
-      readAhead(rest.hull());
     }
   }
 
@@ -424,13 +514,16 @@ final class RangeScanCursor implements ScanCursor {
 
   /** Locked rows are guarded one by one (R12), unless their span is. */
   private void noteRow(Key key) {
+    if (spec.lock() != LockStrength.NONE) {
+      state.held.granted(key, spec.lock());
+    }
     boolean spanIsGuarded =
         state.isolation == IsolationLevel.SERIALIZABLE
             && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;
     if (spec.lock() == LockStrength.KEY_SHARED && !spanIsGuarded) {
       state.noteLockedRow(key, spec.lock());
     } else if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !state.readOnly) {
-      state.reads.addUnlessWritten(key, state.snapshot());
+      state.guards.add(KeySpan.of(key), state.snapshot());
     }
   }
 

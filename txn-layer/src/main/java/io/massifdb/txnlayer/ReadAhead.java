@@ -3,6 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -91,6 +92,11 @@ final class ReadAhead {
     return false;
   }
 
+  /** Whether {@link #end} gives the key's lock back, unless a read has claimed it. */
+  boolean hasLocked(Key key) {
+    return unclaimedLocks.contains(key);
+  }
+
   boolean isActive() {
     return active;
   }
@@ -175,6 +181,11 @@ final class ReadAhead {
     for (Request request : gets) {
       Request.Get get = (Request.Get) request;
       Fetched known = find(get.key(), get.lock());
+      if (known != null
+          && get.condition() == LockCondition.IF_ABSENT
+          && !(known.answer instanceof Answer.Value)) {
+        return null; // a change of the row's other columns would not count
+      }
       // Only a read with a lock can be told of a newer version.
       if (known == null
           || (get.lock().compareTo(LockStrength.KEY_SHARED) <= 0
@@ -221,10 +232,9 @@ final class ReadAhead {
         unclaimedLocks.subSet(span.start(), span.end()).clear();
       }
     }
-    List<KeySpan> spans = unclaimedLocks.stream().map(KeySpan::of).toList();
+    List<Request> releases =
+        unclaimedLocks.stream().map(key -> HeldLocks.release(KeySpan.of(key))).toList();
     unclaimedLocks.clear();
-    if (!spans.isEmpty()) {
-      state.gateway.cleanup().giveBackLocks(state.lastHeader(), spans);
-    }
+    state.gateway.cleanup().giveBackLocks(state.lastHeader(), releases);
   }
 }

@@ -7,12 +7,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What was read and must still be true at the commit timestamp: disjoint spans, each with the
@@ -20,12 +18,9 @@ import org.jspecify.annotations.Nullable;
  * beyond a limit neighbours do: coarser, never missing. Confined to the transaction's thread.
  */
 final class ReadSpans {
-  /** Two pages of a scan. */
-  private static final int UNWRITTEN_MAX = 100_000;
 
   private final int spansMax;
   private final TreeMap<Key, ReadSpan> byStart = new TreeMap<>();
-  private final Map<Key, Timestamp> unwritten = new LinkedHashMap<>();
 
   ReadSpans(int spansMax) {
     this.spansMax = spansMax;
@@ -56,31 +51,6 @@ final class ReadSpans {
     if (byStart.size() > spansMax) {
       coarsen();
     }
-  }
-
-  /**
-   * A row that the running statement may be about to write, and then the write validates it. As
-   * spans, the rows of a large UPDATE would melt, and changes to rows between them end the
-   * transaction.
-   */
-  void addUnlessWritten(Key key, Timestamp validAt) {
-    unwritten.putIfAbsent(key, validAt);
-    if (unwritten.size() > UNWRITTEN_MAX) {
-      addUnwritten();
-    }
-  }
-
-  /** A write that is refused if the row changed after {@code readAt}; null: never. */
-  void written(Key key, @Nullable Timestamp readAt) {
-    if (!unwritten.isEmpty()) {
-      unwritten.remove(key, readAt);
-    }
-  }
-
-  /** At the latest when the statement is over: later writes may be undone while the read counts. */
-  void addUnwritten() {
-    unwritten.forEach((key, validAt) -> add(KeySpan.of(key), validAt));
-    unwritten.clear();
   }
 
   private static boolean reaches(ReadSpan other, Key start, Timestamp validAt) {
@@ -131,16 +101,16 @@ final class ReadSpans {
   }
 
   void clear() {
-    unwritten.clear();
+
     byStart.clear();
   }
 
   boolean isEmpty() {
-    return byStart.isEmpty() && unwritten.isEmpty();
+    return byStart.isEmpty();
   }
 
   List<ReadSpan> all() {
-    addUnwritten();
+
     return new ArrayList<>(byStart.values());
   }
 

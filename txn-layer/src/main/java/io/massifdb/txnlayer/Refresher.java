@@ -53,6 +53,15 @@ final class Refresher {
    * are (or will be, in the same round) refused if a newer version exists.
    */
   boolean refreshForCommit(Timestamp to) {
+    List<Request> checked = new ArrayList<>();
+    for (ReadSpan read : state.checks.reads()) {
+      if (read.validAt().isBefore(to)) {
+        checked.add(new Request.Refresh(read.span(), read.validAt(), to));
+      }
+    }
+    if (!checked.isEmpty() && !send(checked, to, null, new TreeMap<>())) {
+      state.checks.repeatAt(to);
+    }
     return refresh(to, true, null, List.of(), new TreeMap<>());
   }
 
@@ -63,7 +72,7 @@ final class Refresher {
       List<Key> alsoRead,
       Map<Key, byte @Nullable []> rows) {
     List<Request> requests = new ArrayList<>();
-    for (ReadSpan read : state.reads.all()) {
+    for (ReadSpan read : state.validatedReads()) {
       if (read.validAt().isBefore(to) && !(writesValidate && isValidatedByWrite(read))) {
         requests.add(new Request.Refresh(read.span(), read.validAt(), to));
       }
@@ -96,6 +105,7 @@ final class Refresher {
     }
     if (!writesValidate) {
       state.reads.allValidAt(to);
+      state.guards.allValidAt(to);
       state.partialReads.allValidAt(to);
       parents.forEach(key -> state.present.put(key, to));
     }

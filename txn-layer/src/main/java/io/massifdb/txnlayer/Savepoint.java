@@ -1,4 +1,4 @@
 package io.massifdb.txnlayer;
 
-/** A position in the write buffer: everything written with a higher sequence came after it. */
-public record Savepoint(int sequence) {}
+/** Writes with a higher sequence came after it, as did locks and guards with a higher step. */
+public record Savepoint(int sequence, long step) {}

@@ -1,9 +1,11 @@
 package io.massifdb.txnlayer;
 
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,5 +151,19 @@ public record ScanSpec(
             seesOwnStatement,
             guard,
             rowKeys);
+  }
+
+  /** The same scan of just these rows, in key order. */
+  ScanSpec ofRows(List<Key> keys) {
+    return new ScanSpec(
+        new KeySpans(keys.stream().map(KeySpan::of).toList()),
+        false,
+        program,
+        0,
+        chunkBytes,
+        lock,
+        waitPolicy,
+        seesOwnStatement,
+        guard);
   }
 }

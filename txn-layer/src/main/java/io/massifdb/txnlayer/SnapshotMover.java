@@ -58,10 +58,13 @@ final class SnapshotMover {
         state.moveSnapshot(state.draw());
       }
       case READ_COMMITTED -> {
-        if (state.statementHasRead) {
+        if (state.readsPresent) {
+          state.advancePresent();
+        } else if (state.statementHasRead || state.keptSnapshot != null) {
           throw conflict();
+        } else {
+          state.moveSnapshot(state.draw());
         }
-        state.moveSnapshot(state.draw());
       }
     }
   }
@@ -88,7 +91,7 @@ final class SnapshotMover {
    * A first statement is repeated with the lock in hand; a new attempt would queue again, and
    * again.
    */
-  private TransactionException conflict() {
+  TransactionException conflict() {
     String message = "could not serialize access due to concurrent update";
     return state.inFirstStatement || state.isolation == IsolationLevel.READ_COMMITTED
         ? new StatementRetryException(message)

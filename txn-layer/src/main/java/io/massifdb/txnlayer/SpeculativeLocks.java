@@ -253,7 +253,9 @@ final class SpeculativeLocks {
       if (mover.tryMove()) {
         return true;
       }
-      if (state.inFirstStatement && statement.speculation().mayRestart().getAsBoolean()) {
+      if (state.inFirstStatement
+          && state.mayRestart.getAsBoolean()
+          && statement.speculation().mayRestart().getAsBoolean()) {
         reads.clear();
         throw new StatementRetryException("could not serialize access due to concurrent update");
       }

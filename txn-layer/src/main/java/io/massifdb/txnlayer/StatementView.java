@@ -3,6 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Timestamp;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ public final class StatementView implements AutoCloseable {
     state.hasRead |= !locks; // no later statement may replace the snapshot unchecked
     this.flushes = state.buffer.flushes();
     state.pin(position);
+    if (state.step() > state.statementStep) {
+      state.lastingStep = state.step();
+    }
   }
 
   /** Runs reads of the transaction as part of the statement. */
@@ -61,12 +65,19 @@ public final class StatementView implements AutoCloseable {
   private <T extends @Nullable Object> T readAt(int seen, Supplier<T> reads) {
     int running = state.statementStart;
     Timestamp kept = state.keptSnapshot;
+    BooleanSupplier mayRestart = state.mayRestart;
+    long step = state.step();
+    state.mayRestart = () -> false;
     state.statementStart = seen;
     state.keptSnapshot = snapshot;
     try {
       return reads.get();
     } finally {
       state.keptSnapshot = kept;
+      state.mayRestart = mayRestart;
+      if (state.step() != step) {
+        state.lastingStep = state.step();
+      }
       state.statementStart = Math.max(running, state.statementStart);
     }
   }

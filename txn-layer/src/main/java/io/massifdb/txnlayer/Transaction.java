@@ -13,6 +13,7 @@ import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +83,15 @@ public interface Transaction {
   void restartStatement();
 
   /**
+   * Runs a statement whose caller answers {@link StatementRetryException} while {@code possible}
+   * says so. Reads that have a choice throw it only then.
+   */
+  <T extends @Nullable Object> T restartable(BooleanSupplier possible, Supplier<T> statement);
+
+  /**
    * Keeps what the running statement sees, so that it can read on after other statements.
    *
-   * @param locks the statement locks or writes rows
+   * @param locks the statement needs the newest snapshot for its locks
    */
   StatementView suspendStatement(boolean locks);
 
@@ -124,6 +131,61 @@ public interface Transaction {
    * commit, at every isolation level; a change of their values is no conflict.
    */
   List<Boolean> arePresent(List<Key> keys);
+
+  /**
+   * Locks the rows that exist at S. At READ COMMITTED it returns their newest versions, which the
+   * caller must test again, and the statement keeps its snapshot.
+   *
+   * @param searched the rows were found by other columns, so one that is gone may still match under
+   *     another key
+   */
+  List<byte @Nullable []> lockRows(
+      List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched);
+
+  /**
+   * As {@link #check}, but only free keys are locked and guarded. For a key that is taken, it waits
+   * for a transaction that may give it up.
+   */
+  List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy);
+
+  /**
+   * As {@link #check} with an exclusive lock, for entries that the build of an index may have added
+   * above S. Those are no conflict at REPEATABLE READ either.
+   */
+  List<byte @Nullable []> checkBesideBuild(List<Key> keys);
+
+  /**
+   * Runs checks. At READ COMMITTED they go on at a later timestamp when they meet a newer version,
+   * while the statement keeps its snapshot.
+   */
+  <T extends @Nullable Object> T atPresent(Supplier<T> checks);
+
+  /** Two checks have read at the same timestamp if this number has not changed around them. */
+  long moves();
+
+  /**
+   * At READ COMMITTED: runs a check by plain reads. If what it read has changed by the commit,
+   * {@code again} runs at the commit's timestamp, and fails the commit by throwing. It must neither
+   * write nor lock, and runs once however often it was given.
+   */
+  void checkRepeatably(Runnable check, Runnable again);
+
+  /**
+   * As {@link #checkRepeatably}, at any level, for a check whose reads are guards without locks.
+   *
+   * @param rows how many {@code again} keeps in memory
+   * @param again null if the commit does not rely on this check
+   */
+  void guardRepeatably(Runnable check, int rows, @Nullable Runnable again);
+
+  /** Marks the locks that are held now. */
+  long lockStep();
+
+  /** Gives back the row locks and guards since the step. No write since then may be committed. */
+  void unlockSince(long step);
+
+  /** The same for those of the keys that were not written. */
+  void unlockUnwritten(List<Key> keys, long step);
 
   /** At SERIALIZABLE, moves the snapshot to the present if all that was read is the same there. */
   void catchUp();
@@ -194,7 +256,10 @@ public interface Transaction {
 
   Savepoint savepoint();
 
-  /** Forgets the writes since; reads stay validated, locks are kept. The savepoint stays usable. */
+  /**
+   * Forgets the writes and row locks since; at SERIALIZABLE reads stay validated. The savepoint
+   * stays usable.
+   */
   void rollbackTo(Savepoint savepoint);
 
   void release(Savepoint savepoint);

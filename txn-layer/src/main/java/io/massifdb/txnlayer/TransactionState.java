@@ -3,6 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
@@ -25,10 +26,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,9 @@ final class TransactionState {
   /** Beyond so many parents, a bulk load leaves its foreign keys to the validation alone. */
   private static final int KEY_SHARES_MAX = 1_000;
 
+  /** So many locks, and so many guards, are known one by one. */
+  static final int EXACT_ROWS_MAX = 100_000;
+
   final Gateway gateway;
 
   /** The node that knows whether the transaction is alive. */
@@ -50,6 +56,27 @@ final class TransactionState {
   final WriteBuffer buffer = new WriteBuffer();
   final WriteThrough writeThrough = new WriteThrough(this);
   final ReadSpans reads;
+  final Guards guards = new Guards(this);
+  final RepeatableChecks checks;
+  final HeldLocks held = new HeldLocks(this);
+
+  /** Numbers locks and guards in their order. */
+  private long step;
+
+  /** The step at which the running statement began. */
+  long statementStep;
+
+  /** The last step at which a statement began or a savepoint was set. */
+  long lastUndoStep;
+
+  /** Locks and guards up to this step stay: a cursor may still deliver their rows. */
+  long lastingStep;
+
+  /** Whether the running statement can be run again. */
+  BooleanSupplier mayRestart = () -> false;
+
+  /** The keys of {@link #present} by their steps. */
+  private final TreeMap<Long, Key> presentSince = new TreeMap<>();
 
   /** Rows of which only the presence is relied on, with the timestamp at which it was seen last. */
   final TreeMap<Key, Timestamp> present = new TreeMap<>();
@@ -74,9 +101,19 @@ final class TransactionState {
   private boolean snapshotStale;
 
   /**
-   * Stands in for S while a {@link StatementView} reads, or an {@link EnclosingStatement} goes on.
+   * Stands in for S while a {@link StatementView} reads, an {@link EnclosingStatement} goes on, or
+   * the locks of a statement have moved ahead of its snapshot.
    */
   @Nullable Timestamp keptSnapshot;
+
+  /** Reads pass {@link #keptSnapshot} by; see {@link Transaction#atPresent}. */
+  boolean readsPresent;
+
+  /** How often S has moved within a statement. */
+  long moves;
+
+  /** Stands in for every snapshot while {@link #readingAt} runs. */
+  private @Nullable Timestamp fixedSnapshot;
 
   /** Positions of open {@link StatementView}s, counted. They outlive a rollback to a savepoint. */
   private final TreeMap<Integer, Integer> pins = new TreeMap<>();
@@ -98,6 +135,9 @@ final class TransactionState {
 
   /** Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. */
   boolean hasKeyLocks;
+
+  /** Whether all nodes know {@link LockCondition}, and can weaken a lock. */
+  boolean hasConditionalLocks;
 
   /** Whether the commit validates the reads that are no guards. */
   boolean validatesPlainReads;
@@ -126,6 +166,7 @@ final class TransactionState {
     this.readOnly = readOnly;
     this.validatesPlainReads = isolation == IsolationLevel.SERIALIZABLE;
     this.reads = new ReadSpans(gateway.limits().readSpansMax());
+    this.checks = new RepeatableChecks(this);
   }
 
   /** A fixed snapshot in the past (AS OF SYSTEM TIME, or imported), with a fresh identity. */
@@ -184,7 +225,10 @@ final class TransactionState {
   /** S; drawn now if it must be. */
   Timestamp snapshot() {
     id();
-    if (keptSnapshot != null) {
+    if (fixedSnapshot != null) {
+      return fixedSnapshot;
+    }
+    if (keptSnapshot != null && !readsPresent) {
       return keptSnapshot;
     }
     if (snapshot == null || snapshotStale) {
@@ -204,8 +248,77 @@ final class TransactionState {
 
   /** Reads see this from now on; whoever calls it has made sure that earlier reads hold there. */
   void moveSnapshot(Timestamp to) {
+    moves++;
     snapshot = withinLimit(to);
     snapshotStale = false;
+  }
+
+  /** At READ COMMITTED: the present moves on, and the statement keeps its snapshot. */
+  void advancePresent() {
+    if (keptSnapshot == null) {
+      keptSnapshot = snapshot();
+    }
+    moveSnapshot(draw());
+  }
+
+  <T extends @Nullable Object> T atPresent(Supplier<T> work) {
+    boolean before = readsPresent;
+    readsPresent = isolation == IsolationLevel.READ_COMMITTED;
+    try {
+      return work.get();
+    } finally {
+      readsPresent = before;
+    }
+  }
+
+  /** Runs reads, or whole statements, at the timestamp. S stays. */
+  void readingAt(Timestamp at, Runnable work) {
+    boolean stale = snapshotStale;
+    fixedSnapshot = at;
+    try {
+      work.run();
+    } finally {
+      fixedSnapshot = null;
+      keptSnapshot = null;
+      snapshotStale = stale;
+    }
+  }
+
+  long nextStep() {
+    return ++step;
+  }
+
+  /** Returns a step to which the transaction may come back. */
+  long undoStep() {
+    lastUndoStep = step;
+    return step;
+  }
+
+  long step() {
+    return step;
+  }
+
+  /** The work since the step was undone. SERIALIZABLE still answers for what the client saw. */
+  void forgetGuardsSince(long undone) {
+    if (isolation != IsolationLevel.SERIALIZABLE) {
+      long since = Math.max(undone, lastingStep);
+      guards.forgetSince(since);
+      Map<Long, Key> parents = presentSince.tailMap(since, false);
+      parents.values().forEach(present::remove);
+      parents.clear();
+    }
+  }
+
+  /** Whatever was read or locked outside of tables, as in the catalog, outlasts savepoints. */
+  static boolean isOfTable(Key key) {
+    return key.compareTo(Keys.TABLES_START) >= 0;
+  }
+
+  /** The spans in which any change is a conflict. */
+  List<ReadSpans.ReadSpan> validatedReads() {
+    List<ReadSpans.ReadSpan> all = reads.all();
+    guards.addTo(all);
+    return all;
   }
 
   void endSnapshot() {
@@ -308,8 +421,17 @@ final class TransactionState {
   void noteRead(KeySpan span, boolean guard) {
     hasRead = true;
     statementHasRead = true;
-    if (!readOnly && (guard || validatesPlainReads)) {
+    if (readOnly) {
+      return;
+    }
+    if (checks.takesGuards()) {
+      checks.noteRead(span);
+    } else if (guard && isolation != IsolationLevel.SERIALIZABLE && isOfTable(span.start())) {
+      guards.add(span, snapshot());
+    } else if (guard || validatesPlainReads) {
       reads.add(span, snapshot());
+    } else {
+      checks.noteRead(span);
     }
   }
 
@@ -333,14 +455,21 @@ final class TransactionState {
   void notePresent(Key key) {
     // The row may be an intent of our own, which the commit would not find beneath our writes.
     if (readOnly
-        || present.size() >= gateway.limits().readSpansMax()
+        || present.size() >= parentsMax(gateway.limits().readSpansMax())
         || writeThrough.mayHaveLaid(key)) {
       noteRead(KeySpan.of(key), true);
       return;
     }
     hasRead = true;
     statementHasRead = true;
-    present.put(key, snapshot());
+    if (present.put(key, snapshot()) == null) {
+      presentSince.put(nextStep(), key);
+    }
+  }
+
+  /** READ COMMITTED pays for exactness, because its clients do not expect to retry. */
+  private int parentsMax(int usual) {
+    return isolation == IsolationLevel.READ_COMMITTED ? EXACT_ROWS_MAX : usual;
   }
 
   /**
@@ -353,6 +482,8 @@ final class TransactionState {
     reads.clear();
     partialReads.clear();
     present.clear();
+    presentSince.clear();
+    guards.forgetSince(0);
     found.clear();
     hasRead = false;
     exported = false;
@@ -360,6 +491,7 @@ final class TransactionState {
   }
 
   void noteLocked(KeySpan span, LockStrength lock) {
+    held.asked(span, lock);
     if (lock != LockStrength.KEY_SHARED) {
       onlyKeyShared.remove(span.start());
     } else if (!locked.containsKey(span.start())) {
@@ -440,7 +572,7 @@ final class TransactionState {
 
   /** What the check of a foreign key takes on so many parents. */
   LockStrength presenceLock(long parents) {
-    return hasKeyLocks && keyShares + parents <= KEY_SHARES_MAX
+    return hasKeyLocks && keyShares + parents <= parentsMax(KEY_SHARES_MAX)
         ? LockStrength.KEY_SHARED
         : LockStrength.NONE;
   }

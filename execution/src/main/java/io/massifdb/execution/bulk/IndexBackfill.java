@@ -13,7 +13,10 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.LockNotAvailableException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// until it returns null.
 public final class IndexBackfill {
   private static final int STEP_ROWS = 500;
+  private static final Locking WITHOUT_WAITING =
+      new Locking(LockStrength.EXCLUSIVE, WaitPolicy.NO_WAIT);
 
   private IndexBackfill() {}
 
@@ -110,8 +115,7 @@ public final class IndexBackfill {
     if (entries.isEmpty()) {
       return;
     }
-    List<byte @Nullable []> present =
-        data.check(entries.stream().map(KeyValue::key).toList(), Locking.EXCLUSIVE);
+    List<byte @Nullable []> present = lockAll(data, entries.stream().map(KeyValue::key).toList());
     List<KeyValue> missing = new ArrayList<>();
     for (int i = 0; i < entries.size(); i++) {
       byte[] old = present.get(i);
@@ -124,6 +128,22 @@ public final class IndexBackfill {
     Key taken = missing.isEmpty() ? null : data.insert(missing);
     if (taken != null) {
       throw DuplicateKeys.ofNewIndex(table, index, taken, context);
+    }
+  }
+
+  /// Never waits with some of the keys in hand: a writer could be the victim of that deadlock.
+  private static List<byte @Nullable []> lockAll(DataAccess data, List<Key> keys) {
+    DataAccess.Claims claims = data.claims();
+    while (true) {
+      try {
+        return data.check(keys, WITHOUT_WAITING);
+      } catch (LockNotAvailableException _) {
+        claims.giveBackAll();
+      }
+      for (Key key : keys) {
+        var _ = data.check(List.of(key), Locking.EXCLUSIVE);
+        claims.giveBackAll();
+      }
     }
   }
 

@@ -61,6 +61,17 @@ public final class StatementTriggers implements AutoCloseable {
         .toList();
   }
 
+  /// Grows with each row that is kept for a trigger. Those cannot be taken back.
+  public long rowsKept() {
+    return (queue == null ? 0 : queue.size()) + events.stream().mapToLong(it -> it.kept).sum();
+  }
+
+  /// For a part of the statement that may be undone: its BEFORE STATEMENT triggers then fire again.
+  public Runnable restorer() {
+    List<TableEvent> begun = events.stream().filter(it -> it.begun).toList();
+    return () -> events.forEach(it -> it.begun = begun.contains(it));
+  }
+
   void begin(long tableId) {
     eventsOf(tableId).forEach(it -> it.begin(session));
   }

@@ -17,7 +17,10 @@ final class TableEvent implements AutoCloseable {
   private final List<ArmedTrigger> statementTriggers = new ArrayList<>();
   private @Nullable TransitionRows oldRows;
   private @Nullable TransitionRows newRows;
-  private boolean begun;
+  boolean begun;
+
+  /// How many rows went to the transition tables.
+  long kept;
 
   /// The AFTER STATEMENT triggers follow so many calls of row triggers.
   long dueAt;
@@ -47,6 +50,7 @@ final class TableEvent implements AutoCloseable {
   }
 
   void keep(@Nullable RecordValue oldRow, @Nullable RecordValue newRow) {
+    kept++;
     if (oldRows != null && oldRow != null) {
       oldRows.add(oldRow);
     }

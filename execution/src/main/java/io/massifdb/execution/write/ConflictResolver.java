@@ -12,21 +12,15 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// INSERT ... ON CONFLICT. It looks up the conflicts of many rows at once, with the statement's own
@@ -43,7 +37,6 @@ final class ConflictResolver {
   /// The check options of views, which hold for a proposed row only if it is inserted.
   private final @Nullable RowConstraints checkOptions;
 
-  private final List<IndexLayout> arbiters;
   private final List<Exclusion> exclusions;
   private final @Nullable ConflictUpdate update;
   private final ReferenceWatch references;
@@ -54,9 +47,7 @@ final class ConflictResolver {
   private final boolean rowByRow;
   private final boolean meetsDeferrableKey;
 
-  /// For the rows at hand, the table row that holds each arbiter key. DO NOTHING reads only the
-  /// columns of the index entry.
-  private final Map<Key, @Nullable Object[]> holders = new HashMap<>();
+  private final ConflictHolders holders;
 
   ConflictResolver(
       Insert plan,
@@ -81,12 +72,13 @@ final class ConflictResolver {
     this.constraints = RowConstraints.afterConflict(table, checks, context);
     List<RowCheck> ofViews = Each.filter(checks, it -> it.kind() == CheckKind.VIEW);
     this.checkOptions = ofViews.isEmpty() ? null : new RowConstraints(table, ofViews, context);
-    this.arbiters =
+    List<IndexLayout> arbiters =
         table.indexes().stream()
             .filter(IndexLayout::unique)
             .filter(index -> conflict.isArbiter(index.indexId()))
             .toList();
     this.update = update;
+    this.holders = new ConflictHolders(table, arbiters, update != null, context.data());
     this.meetsDeferrableKey = conflict.meetsDeferrableKey();
     this.exclusions =
         table.secondaries().stream()
@@ -111,28 +103,38 @@ final class ConflictResolver {
       for (int i = from; i < Math.min(batch.size(), from + Batch.CAPACITY); i++) {
         rows.add(source.row(i));
       }
-      holders.clear();
-      arbiters.forEach(index -> findHolders(index, rows));
-      for (int i = 0; i < rows.size(); i++) {
-        @Nullable Object[] row = rows.get(i);
-        if (isExcluded(row)) {
-          continue;
-        }
-        @Nullable Object[] present = holderOf(row);
-        @Nullable Object[] result = present == null ? insert(row) : update(present, row);
-        if (result != null) {
-          changed.add(table, result);
-          arbiterKeys(result).forEach(key -> holders.put(key, result));
-          written.accept(pair(result, present), from + i);
-          context
-              .data()
-              .usage()
-              .written(table.tableId(), present == null ? Change.INSERT : Change.UPDATE, 1);
-        }
-      }
-      leaving.lock();
-      writer.flush();
+      write(rows, from, written);
     }
+  }
+
+  private void write(
+      List<@Nullable Object[]> rows, int from, ObjIntConsumer<@Nullable Object[]> written) {
+    if (!holders.find(rows)) {
+      int half = rows.size() / 2;
+      write(rows.subList(0, half), from, written);
+      write(rows.subList(half, rows.size()), from + half, written);
+      return;
+    }
+    for (int i = 0; i < rows.size(); i++) {
+      @Nullable Object[] row = rows.get(i);
+      if (isExcluded(row)) {
+        continue;
+      }
+      @Nullable Object[] present = holders.of(row);
+      @Nullable Object[] result = present == null ? insert(row) : update(present, row);
+      if (result != null) {
+        changed.add(table, result);
+        holders.add(result);
+        written.accept(pair(result, present), from + i);
+        context
+            .data()
+            .usage()
+            .written(table.tableId(), present == null ? Change.INSERT : Change.UPDATE, 1);
+      }
+    }
+    leaving.lock();
+    writer.flush();
+    holders.giveBackUnused();
   }
 
   /// Only DO NOTHING has exclusion constraints as arbiters.
@@ -142,58 +144,6 @@ final class ConflictResolver {
     }
     writer.flush();
     return exclusions.stream().anyMatch(exclusion -> exclusion.forbids(row));
-  }
-
-  private void findHolders(IndexLayout index, List<@Nullable Object[]> rows) {
-    Map<Key, byte[]> entries = lock(rows.stream().filter(index::mayConflict).map(index::key));
-    Map<Key, @Nullable Object[]> byPrimaryKey = new TreeMap<>();
-    entries.forEach((key, value) -> {
-      @Nullable Object[] holder = new @Nullable Object[table.columns().size()];
-      index.decode(key.bytes(), value, holder);
-      holders.put(key, holder);
-      if (update != null && !index.primary()) {
-        byPrimaryKey.put(table.primary().key(holder), holder);
-      }
-    });
-    Map<Key, byte[]> stored = lock(byPrimaryKey.keySet().stream());
-    byPrimaryKey.forEach((key, holder) -> {
-      byte[] value = stored.get(key);
-      if (value == null) {
-        throw new AssertionError("index " + index.name() + " has an entry without a row");
-      }
-      table.primary().decode(key.bytes(), value, holder);
-    });
-  }
-
-  /// Locks all keys and returns the entries that exist.
-  private Map<Key, byte[]> lock(Stream<Key> wanted) {
-    List<Key> keys = wanted.distinct().sorted().toList();
-    Map<Key, byte[]> found = new TreeMap<>();
-    if (!keys.isEmpty()) {
-      List<byte @Nullable []> values = context.data().check(keys, Locking.TO_WRITE);
-      for (int i = 0; i < keys.size(); i++) {
-        byte[] value = values.get(i);
-        if (value != null) {
-          found.put(keys.get(i), value);
-        }
-      }
-    }
-    return found;
-  }
-
-  private List<Key> arbiterKeys(@Nullable Object[] row) {
-    return arbiters.stream().filter(it -> it.mayConflict(row)).map(it -> it.key(row)).toList();
-  }
-
-  /// The table row that the row conflicts with.
-  private @Nullable Object @Nullable [] holderOf(@Nullable Object[] row) {
-    for (Key key : arbiterKeys(row)) {
-      @Nullable Object[] holder = holders.get(key);
-      if (holder != null) {
-        return holder;
-      }
-    }
-    return null;
   }
 
   private static @Nullable Object[] pair(
@@ -254,7 +204,7 @@ final class ConflictResolver {
     references.removed(present, row);
     references.written(present, row);
     changed.add(table, present);
-    arbiterKeys(present).forEach(holders::remove);
+    holders.remove(present);
     queueTriggers(Trigger.Event.UPDATE, present, row);
     return row;
   }

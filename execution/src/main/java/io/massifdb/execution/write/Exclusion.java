@@ -110,7 +110,30 @@ public final class Exclusion {
     if (noted.size() <= FEW_MAX) {
       lockClaims(noted).forEach(data::delete);
     }
+    if (!noted.isEmpty()) {
+      List<Key> keys = Each.map(noted, table.primary()::key);
+      data.guardRepeatably(this::checkNoted, keys.size(), () -> checkStored(keys));
+    }
+  }
+
+  /// Checks the rows as they are now.
+  private void checkStored(List<Key> keys) {
+    noted.clear(); // a statement that failed may have left some
+    List<byte @Nullable []> values = data.check(keys, Locking.NONE);
+    for (int i = 0; i < keys.size(); i++) {
+      byte[] value = values.get(i);
+      if (value != null) {
+        note(stored(keys.get(i), value));
+      }
+    }
     checkNoted();
+  }
+
+  private @Nullable Object[] stored(Key key, byte[] value) {
+    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+    table.primary().decode(key.bytes(), value, row);
+    indexValues.ofStored(row);
+    return row;
   }
 
   private List<Key> lockClaims(List<@Nullable Object[]> rows) {
@@ -195,7 +218,9 @@ public final class Exclusion {
     if (index.includes(row)) {
       List<@Nullable Object[]> one = Collections.singletonList(row);
       var _ = lockClaims(one);
-      forEachRival(one, (_, rival) -> found[0] |= conflict(row, rival));
+      // A row that is inserted is checked again.
+      data.guardRepeatably(
+          () -> forEachRival(one, (_, rival) -> found[0] |= conflict(row, rival)), 0, null);
     }
     return found[0];
   }
@@ -261,9 +286,7 @@ public final class Exclusion {
           open.removeIf(probe -> !probe.span().contains(entry));
           byte[] value = stored.get(i);
           if (value != null) {
-            @Nullable Object[] rival = new @Nullable Object[table.columns().size()];
-            table.primary().decode(keys.get(i).bytes(), value, rival);
-            indexValues.ofStored(rival);
+            @Nullable Object[] rival = stored(keys.get(i), value);
             if (index.includes(rival)) {
               open.forEach(probe -> pairs.accept(probe.row(), rival));
             }

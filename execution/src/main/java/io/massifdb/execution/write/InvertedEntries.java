@@ -42,7 +42,8 @@ final class InvertedEntries {
   /// @param newRow null when the row is deleted
   void remove(@Nullable Object[] oldRow, @Nullable Object @Nullable [] newRow) {
     for (IndexLayout index : indexes) {
-      only(index, oldRow, index.state().isWritten() ? newRow : null).forEach(data::delete);
+      only(index, oldRow, index.state().isWritten() ? newRow : null)
+          .forEach(key -> data.writeEntry(key, null));
     }
   }
 
@@ -51,7 +52,7 @@ final class InvertedEntries {
     for (IndexLayout index : indexes) {
       if (index.state().isWritten()) {
         byte[] value = index.value(newRow);
-        only(index, newRow, oldRow).forEach(key -> data.put(key, value));
+        only(index, newRow, oldRow).forEach(key -> data.writeEntry(key, value));
       }
     }
     for (Exclusion exclusion : exclusions) {

@@ -52,6 +52,10 @@ public final class KeyEvents implements AutoCloseable {
     this.context = context;
   }
 
+  ExecutionContext context() {
+    return context;
+  }
+
   public long keyOid() {
     return keyOid;
   }

@@ -26,11 +26,19 @@ final class LeavingKeys {
   /// The secondary ones among them that a foreign key does refer to.
   private final List<IndexLayout> referenced;
 
+  /// The secondary indexes whose entries are locked for inserters of the same value to wait. That
+  /// takes a round, which the higher isolation levels save.
+  private final List<IndexLayout> awaited;
+
   private final Set<Key> keys = new TreeSet<>();
 
   LeavingKeys(TableLayout table, List<ReferencedKey> references, DataAccess data) {
     this.primary = table.primary();
     this.data = data;
+    this.awaited =
+        data.isReadCommitted()
+            ? Each.filter(table.secondaries(), it -> it.unique() && it.state().isPublic())
+            : List.of();
     this.unique =
         Each.filter(
             table.indexes(), it -> it.unique() && it.state().isPublic() && it.condition() < 0);
@@ -43,6 +51,12 @@ final class LeavingKeys {
   }
 
   void updated(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    for (IndexLayout index : awaited) {
+      if (index.mayConflict(oldRow)
+          && !(index.mayConflict(newRow) && index.key(oldRow).equals(index.key(newRow)))) {
+        keys.add(index.key(oldRow));
+      }
+    }
     for (IndexLayout index : unique) {
       if (!Each.all(index.keyOrdinals(), i -> Objects.deepEquals(oldRow[i], newRow[i]))) {
         keys.add(primary.key(oldRow));
@@ -56,12 +70,13 @@ final class LeavingKeys {
   /// A row that an update takes to another partition.
   void moved(@Nullable Object[] row) {
     keys.add(primary.key(row));
-    deleted(row);
+    referenced.forEach(index -> addEntry(index, row));
   }
 
   /// The row itself is locked already.
   void deleted(@Nullable Object[] row) {
     referenced.forEach(index -> addEntry(index, row));
+    awaited.forEach(index -> addEntry(index, row));
   }
 
   private void addEntry(IndexLayout index, @Nullable Object[] row) {

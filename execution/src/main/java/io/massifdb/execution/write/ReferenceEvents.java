@@ -152,6 +152,11 @@ public final class ReferenceEvents implements AutoCloseable {
     }
   }
 
+  /// Adds the same events, which stay with their holder.
+  public void addCopy(KeyEvents events) {
+    group(events.keyOid(), events.kind(), events.types(), events.context()).addAll(events);
+  }
+
   /// Moves all events here.
   public void takeFrom(ReferenceEvents other) {
     while (!other.groups.isEmpty()) {

@@ -7,7 +7,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.planner.plan.Locking;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -99,7 +98,7 @@ final class RowWriter {
         insertPending();
       }
     } else {
-      data.put(index.key(row), index.value(row));
+      write(index, index.key(row), index.value(row));
     }
   }
 
@@ -158,12 +157,22 @@ final class RowWriter {
     }
     Key key = index.key(row);
     if (isUnfinishedUnique(index, row)) {
-      byte[] present = data.check(List.of(key), Locking.EXCLUSIVE).getFirst();
+      byte[] present = data.checkBesideBuild(List.of(key)).getFirst();
       if (present != null && !Arrays.equals(present, index.value(row))) {
         return;
       }
     }
-    data.delete(key);
+    write(index, key, null);
+  }
+
+  private void write(IndexLayout index, Key key, byte @Nullable [] value) {
+    if (!index.primary()) {
+      data.writeEntry(key, value);
+    } else if (value == null) {
+      data.delete(key);
+    } else {
+      data.put(key, value);
+    }
   }
 
   private static boolean isUnfinishedUnique(IndexLayout index, @Nullable Object[] row) {
@@ -218,7 +227,7 @@ final class RowWriter {
       }
       byte[] value = index.value(newRow);
       if (!Arrays.equals(value, index.value(oldRow))) {
-        data.put(index.key(newRow), value);
+        write(index, index.key(newRow), value);
       }
     }
   }

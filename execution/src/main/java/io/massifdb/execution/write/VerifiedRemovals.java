@@ -92,7 +92,10 @@ final class VerifiedRemovals {
 
   private void removeExpected() {
     List<Key> keys = expected.stream().map(Expected::entry).distinct().sorted().toList();
-    List<byte @Nullable []> values = data.check(keys, Locking.EXCLUSIVE);
+    List<byte @Nullable []> values =
+        index.state().isPublic()
+            ? data.check(keys, Locking.EXCLUSIVE)
+            : data.checkBesideBuild(keys);
     for (Expected each : expected) {
       byte[] value = values.get(Collections.binarySearch(keys, each.entry));
       if (value != null && rowOf(each.entry, value).equals(each.row)) {
@@ -116,7 +119,7 @@ final class VerifiedRemovals {
         }
       }
     }
-    found.forEach(data::delete);
+    found.forEach(key -> data.writeEntry(key, null));
     lost.clear();
   }
 

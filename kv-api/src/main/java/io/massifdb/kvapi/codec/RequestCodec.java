@@ -5,6 +5,7 @@ import io.massifdb.kvapi.CoordinatorStanding;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.MetaCounter;
 import io.massifdb.kvapi.NodeId;
@@ -23,13 +24,7 @@ final class RequestCodec {
   static KvProto.Request toProto(Request request) {
     KvProto.Request.Builder builder = KvProto.Request.newBuilder();
     switch (request) {
-      case Request.Get get ->
-          builder.setGet(
-              KvProto.Get.newBuilder()
-                  .setKey(PartsCodec.bytes(get.key()))
-                  .setLock(lock(get.lock()))
-                  .setSpeculative(get.lock() == LockStrength.SPECULATIVE)
-                  .setWaitPolicy(wait(get.waitPolicy())));
+      case Request.Get get -> builder.setGet(get(get));
       case Request.Scan scan -> builder.setScan(scan(scan));
       case Request.Refresh refresh ->
           builder.setRefresh(
@@ -92,7 +87,10 @@ final class RequestCodec {
                   .setAnchor(PartsCodec.bytes(remove.anchor()))
                   .setTransaction(remove.transaction().begin().value()));
       case Request.ReleaseLocks release ->
-          builder.setReleaseLocks(PartsCodec.span(release.span())).setGoesOn(release.goesOn());
+          builder
+              .setReleaseLocks(PartsCodec.span(release.span()))
+              .setGoesOn(release.goesOn())
+              .setKeptLock(lock(release.kept()));
       case Request.MetaGet get -> builder.setMetaGet(PartsCodec.bytes(get.key()));
       case Request.MetaScan scan ->
           builder.setMetaScan(
@@ -122,7 +120,8 @@ final class RequestCodec {
         yield new Request.Get(
             PartsCodec.key(get.getKey()),
             lock(get.getLock(), get.getSpeculative()),
-            wait(get.getWaitPolicy()));
+            wait(get.getWaitPolicy()),
+            condition(get));
       }
       case SCAN -> scan(request.getScan());
       case REFRESH -> {
@@ -207,7 +206,10 @@ final class RequestCodec {
             PartsCodec.key(remove.getAnchor()), PartsCodec.transaction(remove.getTransaction()));
       }
       case RELEASE_LOCKS ->
-          new Request.ReleaseLocks(PartsCodec.span(request.getReleaseLocks()), request.getGoesOn());
+          new Request.ReleaseLocks(
+              PartsCodec.span(request.getReleaseLocks()),
+              request.getGoesOn(),
+              lock(request.getKeptLock(), false));
       case META_GET -> new Request.MetaGet(PartsCodec.key(request.getMetaGet()));
       case META_SCAN -> {
         KvProto.MetaScan scan = request.getMetaScan();
@@ -471,5 +473,24 @@ final class RequestCodec {
       case WAIT_POLICY_SKIP_LOCKED -> WaitPolicy.SKIP_LOCKED;
       case UNRECOGNIZED -> throw new MalformedMessageException("unknown wait policy");
     };
+  }
+
+  private static KvProto.Get.Builder get(Request.Get get) {
+    KvProto.Get.Builder builder =
+        KvProto.Get.newBuilder()
+            .setKey(PartsCodec.bytes(get.key()))
+            .setLock(lock(get.lock()))
+            .setSpeculative(get.lock() == LockStrength.SPECULATIVE)
+            .setWaitPolicy(wait(get.waitPolicy()));
+    return get.condition() == LockCondition.ALWAYS
+        ? builder
+        : builder.setLockIfPresent(get.condition() == LockCondition.IF_PRESENT);
+  }
+
+  private static LockCondition condition(KvProto.Get get) {
+    if (!get.hasLockIfPresent()) {
+      return LockCondition.ALWAYS;
+    }
+    return get.getLockIfPresent() ? LockCondition.IF_PRESENT : LockCondition.IF_ABSENT;
   }
 }

@@ -818,6 +818,13 @@ public sealed interface PhysicalPlan {
     };
   }
 
+  /// Whether it locks rows that it cannot test again, so that a newer version restarts it.
+  default boolean locksLate() {
+    return this instanceof LockRows
+        || this instanceof LockPartitionRows
+        || Each.any(children(), PhysicalPlan::locksLate);
+  }
+
   /// The tables that the plan touches with the versions that it was made for: the plan is stale
   /// when one of them has another version.
   default List<TableVersion> tables() {

@@ -273,9 +273,13 @@ public final class ConcurrencyControl {
     complete(() -> wakeWaiters(locks.release(transaction, span, false)));
   }
 
-  /** Drops locks of a transaction that goes on, and may take others. */
-  public void giveBack(TransactionId transaction, KeySpan span) {
-    complete(() -> wakeWaiters(locks.drop(transaction, span, false)));
+  /** Drops or weakens locks of a transaction that goes on, and may take others. */
+  public void giveBack(TransactionId transaction, KeySpan span, LockStrength kept) {
+    complete(() ->
+        wakeWaiters(
+            kept == LockStrength.NONE
+                ? locks.drop(transaction, span, false)
+                : locks.weaken(transaction, span, kept)));
   }
 
   /** A request ended: locks that only it needed are dropped. */

@@ -329,6 +329,21 @@ final class LockTable {
     return granted;
   }
 
+  /** Leaves the transaction no stronger lock in the span than {@code kept}. */
+  List<Waiter> weaken(TransactionId transaction, KeySpan span, LockStrength kept) {
+    List<Waiter> granted = new ArrayList<>();
+    TreeSet<Key> keys = keysOf.getOrDefault(transaction, new TreeSet<>());
+    for (Key key : List.copyOf(keys.subSet(span.start(), span.end()))) {
+      Queue queue = Objects.requireNonNull(queues.get(key));
+      Holder holder = Objects.requireNonNull(queue.locks.get(transaction));
+      if (holder.strength().compareTo(kept) > 0) {
+        queue.locks.put(transaction, new Holder(transaction, kept, holder.holding(), null));
+        granted.addAll(grant(queue, key));
+      }
+    }
+    return granted;
+  }
+
   private void noteEnded(TransactionId transaction) {
     if (ended.add(transaction) && ended.size() > ENDED_MAX) {
       ended.removeFirst();

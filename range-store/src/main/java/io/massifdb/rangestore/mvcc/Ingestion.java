@@ -11,11 +11,12 @@ import io.massifdb.kvapi.seam.Engine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns sorted entries into the first versions of their keys. A key that has a version or an intent
- * is left alone. The caller holds the write latch of the entries' span.
+ * Turns sorted entries into the first versions of their keys. A key that has a version, an intent
+ * or a lock is left alone. The caller holds the write latch of the entries' span.
  */
 public final class Ingestion {
   private final Engine engine;
@@ -28,9 +29,14 @@ public final class Ingestion {
   /**
    * @param earlierAt a version counts as written by an earlier try, and not as a collision, if it
    *     has the entry's value and this timestamp; null for any timestamp
+   * @param locked keys whose lock holders rely on what they have read there
    */
   public Ingestion(
-      Engine engine, MvccReader reader, SortedEntries entries, @Nullable Timestamp earlierAt) {
+      Engine engine,
+      MvccReader reader,
+      SortedEntries entries,
+      @Nullable Timestamp earlierAt,
+      Set<Key> locked) {
     this.engine = engine;
     KeySpan span = entries.span();
     boolean hasIntents = reader.hasIntentIn(span);
@@ -38,7 +44,7 @@ public final class Ingestion {
         AllVersions.open(
             engine, VersionKey.lowerBound(span.start()), VersionKey.upperBound(span.end()))) {
       versions.seekToFirst();
-      if (!hasIntents && !versions.isValid()) {
+      if (!hasIntents && locked.isEmpty() && !versions.isValid()) {
         free = entries;
         return;
       }
@@ -46,6 +52,7 @@ public final class Ingestion {
       entries.forEach((key, value) -> {
         Version newest = newest(versions, key);
         if ((hasIntents && reader.intent(key) != null)
+            || locked.contains(key)
             || (newest != null && !isEarlierTry(newest, value, earlierAt))) {
           collisions.add(new KeyValue(key, value));
         } else if (newest == null) {

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -22,6 +23,7 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.ContentionNotes;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.MvccReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -354,7 +356,7 @@ final class BatchExecution {
     }
     return begins
         ? new Round.Met(Obstacle.lock(key, lock, false, waitPolicy))
-        : new Round.GivesWay(key, false);
+        : new Round.GivesWay(key, hasUndecided());
   }
 
   private @Nullable Key firstSpeculatedOn(List<Key> keys) {
@@ -368,11 +370,8 @@ final class BatchExecution {
     // Looked at before the row is read: the mark of a read that has to wait would push the holder's
     // commit above S, and so the version that the waiter finds in the end above its own.
     for (Request request : batch.requests()) {
-      if (request instanceof Request.Get(Key key, LockStrength lock, WaitPolicy waitPolicy)
-          && lock != LockStrength.NONE
-          && waitPolicy != WaitPolicy.SKIP_LOCKED
-          && firstBlocked(List.of(key), lock) != null) {
-        return Obstacle.lock(key, lock, false, waitPolicy);
+      if (request instanceof Request.Get get && mustQueue(get)) {
+        return Obstacle.lock(get.key(), get.lock(), isUndecided(get), get.waitPolicy());
       }
       if (request instanceof Request.Scan scan && scan.lock() == LockStrength.SPECULATIVE) {
         List<Key> points =
@@ -394,6 +393,35 @@ final class BatchExecution {
       }
     }
     return lockedAmong(deleted, LockStrength.EXCLUSIVE);
+  }
+
+  private boolean mustQueue(Request.Get get) {
+    if (get.lock() == LockStrength.NONE
+        || get.waitPolicy() == WaitPolicy.SKIP_LOCKED
+        || firstBlocked(List.of(get.key()), get.lock()) == null) {
+      return false;
+    }
+    MvccReader reader = replica.reader();
+    Timestamp at = header().readTimestamp();
+    return switch (get.condition()) {
+      case ALWAYS -> true;
+      case IF_PRESENT -> ReadEvaluation.isPresent(reader, get.key(), at);
+      case IF_ABSENT -> reader.newest(get.key()) == null;
+    };
+  }
+
+  /**
+   * Whether only its evaluation tells which keys the request locks. A lock that it gets by waiting
+   * before that must not outlast it, nor be held while it waits for an earlier key.
+   */
+  private static boolean isUndecided(Request request) {
+    return (request instanceof Request.Get get && get.condition() != LockCondition.ALWAYS)
+        || (request instanceof Request.Scan scan
+            && scan.lock().compareTo(LockStrength.SPECULATIVE) > 0);
+  }
+
+  private boolean hasUndecided() {
+    return batch.requests().stream().anyMatch(BatchExecution::isUndecided);
   }
 
   private @Nullable Obstacle lockedAmong(List<Key> written, LockStrength strength) {
@@ -459,7 +487,7 @@ final class BatchExecution {
     }
     Map.Entry<Key, Intent> first = conflict.intents().entrySet().iterator().next();
     replica.concurrency().intentFound(first.getKey(), first.getValue());
-    return new Round.Met(Obstacle.intents(conflict));
+    return new Round.Met(Obstacle.intents(conflict, hasUndecided()));
   }
 
   /** Locks the rows that locking reads have found; an obstacle when one is not to be had now. */
@@ -479,10 +507,15 @@ final class BatchExecution {
       if (way != null) {
         return way;
       }
-      if (!replica
-          .concurrency()
-          .tryLock(header.id(), header.gateway(), wish.key(), wish.strength())) {
-        return new Round.Met(Obstacle.lock(wish.key(), wish.strength(), false, wish.waitPolicy()));
+      boolean free =
+          wish.onlyWaits()
+              ? firstBlocked(List.of(wish.key()), wish.strength()) == null
+              : replica
+                  .concurrency()
+                  .tryLock(header.id(), header.gateway(), wish.key(), wish.strength());
+      if (!free) {
+        return new Round.Met(
+            Obstacle.lock(wish.key(), wish.strength(), hasUndecided(), wish.waitPolicy()));
       }
       if (wish.newerWriter() != null) {
         note(Contention.changed(wish.key(), wish.newerWriter()));
@@ -554,7 +587,7 @@ final class BatchExecution {
       case Request.ReleaseLocks release -> {
         TransactionHeader header = batch.transaction();
         if (header != null && release.goesOn()) {
-          replica.concurrency().giveBack(header.id(), release.span());
+          replica.concurrency().giveBack(header.id(), release.span(), release.kept());
         } else if (header != null) {
           replica.concurrency().release(header.id(), release.span());
         }

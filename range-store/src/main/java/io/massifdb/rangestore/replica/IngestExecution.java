@@ -3,16 +3,20 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
+import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.Ingestion;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +86,11 @@ final class IngestExecution {
     }
     Ingestion ingestion =
         new Ingestion(
-            replica.services().engine(), replica.reader(), request.entries(), request.at());
+            replica.services().engine(),
+            replica.reader(),
+            request.entries(),
+            request.at(),
+            lockedKeys());
     // Checked after the reads: garbage collection takes no latches, and may remove a deletion.
     if (replica.state().gcThreshold().isAfter(request.snapshot())) {
       return answer(new Answer.Refused(Answer.Reason.TOO_OLD, "the load's snapshot is too old"));
@@ -109,6 +117,15 @@ final class IngestExecution {
                 Command.Effects.NONE,
                 closing);
     return answer(new Answer.Pairs(ingestion.collisions(), null));
+  }
+
+  /** In a span that nobody else can see, only the loader itself holds locks. */
+  private Set<Key> lockedKeys() {
+    return request.at() != null
+        ? Set.of()
+        : replica.concurrency().heldLocks(request.span()).stream()
+            .map(HeldLock::key)
+            .collect(Collectors.toSet());
   }
 
   private static BatchResult answer(Answer answer) {

@@ -28,12 +28,12 @@ record Obstacle(
     return new Obstacle(key, strength, scoped, Map.of(), Timestamp.ZERO, waitPolicy, wish);
   }
 
-  static Obstacle intents(Turn.Conflict conflict) {
+  static Obstacle intents(Turn.Conflict conflict, boolean scoped) {
     Key first = conflict.intents().keySet().iterator().next();
     return new Obstacle(
         first,
         conflict.claim(),
-        conflict.wish() == Turn.Wish.WRITE,
+        scoped || conflict.wish() == Turn.Wish.WRITE,
         conflict.intents(),
         conflict.pushTo(),
         conflict.waitPolicy(),

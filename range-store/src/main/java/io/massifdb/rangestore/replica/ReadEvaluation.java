@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
@@ -54,8 +55,14 @@ final class ReadEvaluation {
       return new Answer.Value(null, Timestamp.ZERO);
     }
     Intent intent = turn.reader.intent(key);
-    if (intent != null && blocks(turn, intent, get.lock())) {
-      return turn.conflict(conflict(turn, Map.of(key, intent), get.lock(), get.waitPolicy()));
+    if (intent != null) {
+      boolean passes =
+          get.condition() == LockCondition.IF_PRESENT && !isPresent(turn.reader, key, at);
+      LockStrength lock = passes ? LockStrength.NONE : get.lock();
+      if (blocks(turn, intent, lock)) {
+        return turn.conflict(
+            conflict(turn, Map.of(key, intent), lock, passes ? WaitPolicy.WAIT : get.waitPolicy()));
+      }
     }
     Version newest = locks ? turn.reader.newest(key) : null;
     // Mostly there is nothing newer than S: then one look serves the lock and the value.
@@ -66,10 +73,21 @@ final class ReadEvaluation {
     if (turn.isBelowGcThreshold(at)) {
       return tooOld(turn, at);
     }
-    if (locks) {
+    boolean present = value.value() != null;
+    if (locks && get.condition() == LockCondition.IF_ABSENT) {
+      LockStrength lock = present ? LockStrength.KEY_SHARED : get.lock();
+      Turn.LockWish wish = wish(turn, key, newest, intent, lock, get.waitPolicy(), index);
+      turn.wishes.add(present || wish.newerWriter() != null ? wish.onlyWaiting() : wish);
+    } else if (locks && get.condition().locks(present)) {
       turn.wishes.add(wish(turn, key, newest, intent, get.lock(), get.waitPolicy(), index));
     }
     return value;
+  }
+
+  /** Whether the key has a committed row at the timestamp. */
+  static boolean isPresent(MvccReader reader, Key key, Timestamp at) {
+    Version version = reader.newestAtOrBelow(key, at);
+    return version != null && version.value() != null;
   }
 
   private static Answer.Value valueAt(
@@ -248,7 +266,7 @@ final class ReadEvaluation {
     if (strength == LockStrength.KEY_SHARED && !isDeleted(newest, decided)) {
       newer = null;
     }
-    return new Turn.LockWish(key, strength, waitPolicy, index, newer);
+    return new Turn.LockWish(key, strength, waitPolicy, index, newer, false);
   }
 
   private static boolean isDeleted(@Nullable Version newest, @Nullable Intent committed) {

@@ -85,7 +85,13 @@ final class Turn {
       LockStrength strength,
       WaitPolicy waitPolicy,
       int index,
-      @Nullable TransactionId newerWriter) {}
+      @Nullable TransactionId newerWriter,
+      boolean onlyWaits) {
+    /** Takes no lock, but waits for a transaction that may remove the row. */
+    LockWish onlyWaiting() {
+      return new LockWish(key, LockStrength.KEY_SHARED, waitPolicy, index, newerWriter, true);
+    }
+  }
 
   /**
    * Foreign intents in the way.

@@ -134,7 +134,7 @@ class KeyLocksTest {
     try (Connection one = CLUSTER.connect(0);
         Connection two = CLUSTER.connect(1)) {
       run(one, "INSERT INTO parent SELECT generate_series(3, 1001)");
-      run(one, "BEGIN ISOLATION LEVEL READ COMMITTED", "INSERT INTO child SELECT id FROM parent");
+      run(one, "BEGIN ISOLATION LEVEL REPEATABLE READ", "INSERT INTO child SELECT id FROM parent");
       run(two, "SET lock_timeout = '5s'", "DELETE FROM parent WHERE id = 1");
       assertThat(state(one, "COMMIT")).isEqualTo("40001");
     }

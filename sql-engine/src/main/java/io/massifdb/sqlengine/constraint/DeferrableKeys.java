@@ -54,7 +54,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
           RunAs.forKeyOf(table), evaluation -> checkExclusion(keys, table, index, evaluation));
       return;
     }
-    lock(keys, layout(table).index(index.id()));
+
     List<String> columns =
         index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
     KeyMatch match =
@@ -82,9 +82,15 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
   }
 
   /** The keys are those of no entry. Many values go without, since each lock takes memory. */
-  private void lock(KeyEvents keys, IndexLayout index) {
+  void lock(KeyEvents keys) {
+    IndexDescriptor key = find(keys.keyOid());
+    if (key == null || key.excludes()) {
+      return;
+    }
+    TableDescriptor table = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
+    IndexLayout index = layout(table).index(key.id());
     List<@Nullable Object[]> values = keys.few();
-    if (values != null && !values.isEmpty()) {
+    if (values != null && !values.isEmpty() && KeyMatch.fits(keys, table, key.columnIds())) {
       var _ =
           statements
               .guardedData()
@@ -115,7 +121,8 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
           for (int i = 0; i < batch.size(); i++) {
             values.add(rows.row(i));
           }
-          exclusion.checkHolders(values);
+          // The caller has the whole check repeated.
+          statements.guardedData().guardRepeatably(() -> exclusion.checkHolders(values), 0, null);
         });
   }
 

@@ -5,6 +5,7 @@ import io.massifdb.execution.trigger.DeferredTriggers;
 import io.massifdb.execution.write.ReferenceEvents;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ public final class DeferredReferences {
   private final Set<Long> deferred = new TreeSet<>();
   private final Set<Long> immediate = new TreeSet<>();
   private @Nullable Boolean all;
+  private @Nullable CheckedKeys checked;
   private final DeferredTriggers triggers = new DeferredTriggers();
 
   /** Whether the constraint of this oid is deferred now. */
@@ -59,6 +61,13 @@ public final class DeferredReferences {
     return keys;
   }
 
+  CheckedKeys checked(Supplier<CheckedKeys> first) {
+    if (checked == null) {
+      checked = first.get();
+    }
+    return checked;
+  }
+
   public DeferredTriggers triggers() {
     return triggers;
   }
@@ -81,6 +90,10 @@ public final class DeferredReferences {
   public void clear() {
     triggers.clear();
     keys.close();
+    if (checked != null) {
+      checked.keys().close();
+      checked = null;
+    }
     deferred.clear();
     immediate.clear();
     all = null;

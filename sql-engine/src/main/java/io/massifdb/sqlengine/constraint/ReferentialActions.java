@@ -22,6 +22,8 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -130,15 +132,18 @@ public final class ReferentialActions {
           (isDeferred ? deferred.keys() : unchecked).add(keys);
         } else if (!isDeferred) {
           // Now, or the action of a later part would delete or change the new row unnoticed.
-          requirePresent(reference, keys);
+          guarded(keys, () -> requirePresent(reference, keys));
         }
       }
-      case RESTRICT -> {
-        List<Object> key = referenced(reference, keys, false);
-        if (key != null) {
-          throw stillReferenced(reference, key);
-        }
-      }
+      case RESTRICT ->
+          guarded(
+              keys,
+              () -> {
+                List<Object> key = referenced(reference, keys, false);
+                if (key != null) {
+                  throw stillReferenced(reference, key);
+                }
+              });
       case CASCADE -> cascade(reference, keys);
       case SET_NULL -> assign(reference, "NULL", keys);
       case SET_DEFAULT -> {
@@ -188,12 +193,30 @@ public final class ReferentialActions {
   }
 
   private void change(Reference reference, String sql, KeyMatch match) {
-    statements.act(
-        RunAs.forKeyOf(reference.child()),
-        sql,
-        match,
-        triggers,
-        cursor -> drain(reference, cursor));
+    guarded(
+        match.keys(),
+        () ->
+            statements.act(
+                RunAs.forKeyOf(reference.child()),
+                sql,
+                match,
+                triggers,
+                cursor -> drain(reference, cursor)));
+  }
+
+  /** Runs the statements that keep the constraint of the keys. */
+  private void guarded(KeyEvents keys, Runnable work) {
+    Transaction open = transaction.open();
+    if (open.isolation() != IsolationLevel.READ_COMMITTED) {
+      work.run();
+      return;
+    }
+    CheckedKeys checked =
+        transaction
+            .deferredReferences()
+            .checked(() -> new CheckedKeys(new ReferenceEvents(), this::verify));
+    open.checkRepeatably(work, checked);
+    checked.keys().addCopy(keys);
   }
 
   private void drain(Reference reference, ResultCursor cursor) {
@@ -217,6 +240,13 @@ public final class ReferentialActions {
   /** Fails if a row refers to one of the keys and no row has it, or if two rows claim one. */
   void check(KeyEvents keys) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
+      new DeferrableKeys(statements, transaction.catalog()).lock(keys);
+    }
+    guarded(keys, () -> verify(keys));
+  }
+
+  private void verify(KeyEvents keys) {
+    if (keys.kind() == KeyEvents.Kind.CLAIMED) {
       new DeferrableKeys(statements, transaction.catalog()).check(keys);
       return;
     }
@@ -226,7 +256,7 @@ public final class ReferentialActions {
     }
     if (keys.kind() == KeyEvents.Kind.PARTLY_NULL) {
       requireNotPartlyNull(reference, keys);
-    } else if (keys.kind() == KeyEvents.Kind.MISSING) {
+    } else if (!keys.kind().removes()) {
       requirePresent(reference, keys);
     } else if (referenced(reference, keys, false) != null) {
       List<Object> key = referenced(reference, keys, true);

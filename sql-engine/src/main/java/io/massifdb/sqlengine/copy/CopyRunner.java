@@ -183,8 +183,16 @@ public final class CopyRunner {
     }
     EvaluationContext evaluation = executor.evaluation(List.of());
     long[] count = {0};
+    long mark = writer.mark();
+    executor.retries().holdOutput(plan, writer);
     executor.forEachBatch(
-        plan, batch -> count[0] += write(batch, types, names, options, evaluation));
+        plan,
+        batch -> count[0] += write(batch, types, names, options, evaluation),
+        () -> writer.canRewind(mark),
+        () -> {
+          var _ = writer.rewind(mark);
+          count[0] = 0;
+        });
     if (options.binary()) {
       writer.copyData(BinaryCopy.trailer());
     }

@@ -57,7 +57,7 @@ final class CursorRows {
       SessionMemory memory,
       SpillSpace spill) {
     this.source = source;
-    this.view = transaction.open().suspendStatement(!plan.readOnly());
+    this.view = Portal.viewOf(transaction.open(), plan);
     this.types = plan.types();
     this.shape = CursorShape.of(plan.columns());
     this.keys = shape.keyTables().isEmpty() ? null : new FetchedKeys(transaction, shape);

@@ -4,7 +4,9 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.execution.ResultEncoder;
+import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
+import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementView;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
@@ -106,10 +108,17 @@ public final class Portal {
   }
 
   /** Other statements may run before the next rows are fetched. */
-  public void suspend(Transaction transaction, boolean locks) {
+  public void suspend(Transaction transaction, PlannedStatement plan) {
     if (view == null) {
-      view = transaction.suspendStatement(locks);
+      view = viewOf(transaction, plan);
     }
+  }
+
+  static StatementView viewOf(Transaction transaction, PlannedStatement plan) {
+    return transaction.suspendStatement(
+        transaction.isolation() == IsolationLevel.READ_COMMITTED
+            ? plan.plan().locksLate()
+            : !plan.readOnly());
   }
 
   public boolean isFinished() {

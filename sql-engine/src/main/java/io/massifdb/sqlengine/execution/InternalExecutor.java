@@ -160,7 +160,10 @@ public final class InternalExecutor {
     return executor.triggers();
   }
 
-  /** A statement that keeps a constraint: what it reads is validated at commit in any case. */
+  /**
+   * A statement that keeps a constraint: what it reads is validated at the commit. At READ
+   * COMMITTED the caller sees to that, by {@link io.massifdb.txnlayer.Transaction#checkRepeatably}.
+   */
   public <T extends @Nullable Object> T guard(
       RunAs role, String sql, KeyMatch match, Function<ResultCursor, T> reader) {
     return read(role, sql, match, () -> new ReferenceEvents(triggers()), reader);
@@ -173,16 +176,23 @@ public final class InternalExecutor {
       KeyMatch match,
       StatementTriggers ofCause,
       Consumer<ResultCursor> reader) {
+    long kept = ofCause.rowsKept();
     var _ =
-        read(
-            role,
-            sql,
-            match,
-            () -> new ReferenceEvents(triggers(), ofCause),
-            cursor -> {
-              reader.accept(cursor);
-              return role;
-            });
+        executor
+            .retries()
+            .run(
+                () ->
+                    read(
+                        role,
+                        sql,
+                        match,
+                        () -> new ReferenceEvents(triggers(), ofCause),
+                        cursor -> {
+                          reader.accept(cursor);
+                          return role;
+                        }),
+                () -> ofCause.rowsKept() == kept,
+                ofCause.restorer());
   }
 
   /**
@@ -199,8 +209,7 @@ public final class InternalExecutor {
         stored == null
             ? plans.withoutPolicies(sql, match.parameterTypes())
             : plans.over(stored, sql);
-    ExecutionContext context =
-        executor.beginGuarding(plan, match.parameters()).withReferences(events.get());
+    ExecutionContext context = beginGuarding(plan, match).withReferences(events.get());
     return roles.<T>get(
         role,
         () -> {
@@ -212,6 +221,13 @@ public final class InternalExecutor {
             return reader.apply(cursor);
           }
         });
+  }
+
+  private ExecutionContext beginGuarding(PlannedStatement plan, KeyMatch match) {
+    ExecutionContext context = executor.beginGuarding(plan, match.parameters());
+    return context.data() instanceof TransactionAccess data && data.isReadCommitted()
+        ? context.withData(data.withoutGuards())
+        : context;
   }
 
   /// An action fails if the table's owner has given up the privilege that it needs.

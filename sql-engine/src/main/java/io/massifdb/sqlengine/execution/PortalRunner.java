@@ -19,11 +19,11 @@ import io.massifdb.sqlengine.transaction.Speculations;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.txnlayer.PointWriteResult;
-import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * the statement after a conflict, and sends a point write as one request.
  */
 public final class PortalRunner {
-  private static final int STATEMENT_RETRIES_MAX = 100;
 
   private final MessageWriter writer;
   private final SessionTransaction transaction;
@@ -186,42 +185,31 @@ public final class PortalRunner {
       ResultEncoder encoder,
       int maxRows) {
     long mark = writer.mark();
-    long effects = transaction.nesting().nestedEffects();
-    Runnable undo = plan.readOnly() ? () -> {} : transaction.statementRestorer();
     boolean resumed = portal.cursor() != null; // then the client has some of its rows
-    for (int retries = 0; ; retries++) {
-      ResultCursor cursor = portal.cursor();
-      if (cursor == null) {
-        cursor = executor.open(plan, evaluation);
-        portal.open(cursor);
-      }
-      boolean written = false;
-      boolean mayRetry = retries < STATEMENT_RETRIES_MAX;
-      Speculation speculation =
-          resumed ? null : speculations.of(plan, () -> mayRetry && writer.mark() == mark);
-      try {
-        boolean more = fetch(portal, cursor, maxRows, encoder, speculation);
-        written = true;
-        if (more) {
-          portal.suspend(transaction.open(), !plan.readOnly());
-        }
-        executor.consequences(cursor.references());
-        return more;
-      } catch (StatementRetryException e) {
-        // Once the rows are written, the conflict is that of a foreign key's statement. A retry of
-        // this statement would not help.
-        if (written
-            || resumed
-            || !mayRetry
-            || effects != transaction.nesting().nestedEffects()
-            || !writer.rewind(mark)) {
-          throw e;
-        }
-        attempts.retried(e);
-        portal.close();
-        transaction.open().restartStatement();
-        undo.run();
-      }
+    executor.retries().holdOutput(plan, writer);
+    boolean more =
+        executor
+            .retries()
+            .run(
+                () -> {
+                  ResultCursor cursor = portal.cursor();
+                  if (cursor == null) {
+                    cursor = executor.open(plan, evaluation);
+                    portal.open(cursor);
+                  }
+                  Speculation speculation =
+                      resumed ? null : speculations.of(plan, () -> writer.mark() == mark);
+                  return fetch(portal, cursor, maxRows, encoder, speculation);
+                },
+                () -> !resumed && writer.canRewind(mark),
+                () -> {
+                  var _ = writer.rewind(mark);
+                  portal.close();
+                });
+    if (more) {
+      portal.suspend(transaction.open(), plan);
     }
+    executor.consequences(Objects.requireNonNull(portal.cursor()).references());
+    return more;
   }
 }

@@ -8,9 +8,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
-import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.StatementView;
 import java.util.ArrayList;
 import java.util.function.Supplier;
@@ -18,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of a query or of DML inside a routine. */
 final class NestedQuery {
-  private static final int RETRIES_MAX = 100;
+
   private static final int FIRST_LOOP_ROWS = 10;
   private static final int LOOP_ROWS = 50;
 
@@ -68,34 +66,35 @@ final class NestedQuery {
    * Runs to the end before the first row is handed over, so that it can be repeated after a
    * conflict.
    */
-  Outcome complete(RowSink sink, Attempts attempts) {
-    long effects = transaction.nesting().nestedEffects();
-    Runnable undo = transaction.statementRestorer();
-    for (int retries = 0; ; retries++) {
-      boolean written = false;
-      try (RowSpool rows = executor.spool(plan.types())) {
-        Outcome outcome;
-        try (ResultCursor cursor = open()) {
-          collect(cursor, rows, sink);
-          written = true;
-          outcome = outcome(cursor.rowCount(), cursor.commandTag());
-          if (plan.plan() instanceof PhysicalPlan.Mutation mutation) {
-            executor.noteChanges(mutation.table().tableId(), outcome.rows());
-          }
-          executor.consequences(cursor.references());
+  Outcome complete(RowSink sink) {
+    Collected run =
+        executor.retries().run(() -> runToEnd(sink), () -> !invocation.readOnly, () -> {});
+    try (RowSpool rows = run.rows()) {
+      Outcome outcome;
+      try (ResultCursor cursor = run.cursor()) {
+        outcome = outcome(cursor.rowCount(), cursor.commandTag());
+        if (plan.plan() instanceof PhysicalPlan.Mutation mutation) {
+          executor.noteChanges(mutation.table().tableId(), outcome.rows());
         }
-        deliver(rows.reader(), sink);
-        return outcome;
-      } catch (StatementRetryException e) {
-        if (written
-            || invocation.readOnly
-            || retries == RETRIES_MAX
-            || effects != transaction.nesting().nestedEffects()) {
-          throw e;
-        }
-        attempts.retried(e);
-        transaction.open().restartStatement();
-        undo.run();
+        executor.consequences(cursor.references());
+      }
+      deliver(rows.reader(), sink);
+      return outcome;
+    }
+  }
+
+  private record Collected(ResultCursor cursor, RowSpool rows) {}
+
+  private Collected runToEnd(RowSink sink) {
+    ResultCursor cursor = open();
+    RowSpool rows = executor.spool(plan.types());
+    try {
+      collect(cursor, rows, sink);
+      return new Collected(cursor, rows);
+    } catch (RuntimeException | Error e) {
+      try (rows;
+          cursor) {
+        throw e;
       }
     }
   }

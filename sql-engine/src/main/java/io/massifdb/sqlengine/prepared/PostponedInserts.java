@@ -16,7 +16,6 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.KeyRead;
-import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class PostponedInserts {
   private static final int KEYS_MAX = 4_096;
   private static final long BYTES_MAX = 1 << 20;
-  private static final int RETRIES_MAX = 100;
 
   private final MessageWriter writer;
   private final SessionTransaction transaction;
@@ -190,25 +188,22 @@ final class PostponedInserts {
     for (; current < inserts.size(); current++) {
       var _ = open.keepReadAhead();
       open.beginStatement();
-      apply(inserts.get(current), open, data);
+      apply(inserts.get(current), data);
     }
     open.endReadAhead();
   }
 
-  private void apply(Postponed insert, Transaction open, TransactionAccess data) {
-    for (int retries = 0; ; retries++) {
-      try {
-        insert.writes().applyTo(data);
-        break;
-      } catch (StatementRetryException e) {
-        if (retries == RETRIES_MAX) {
-          throw e;
-        }
-        lifecycle.retried(e);
-        insert.references().close();
-        open.restartStatement();
-      }
-    }
+  private void apply(Postponed insert, TransactionAccess data) {
+    var _ =
+        executor
+            .retries()
+            .run(
+                () -> {
+                  insert.writes().applyTo(data);
+                  return insert;
+                },
+                () -> true,
+                insert.references()::close);
     executor.consequences(insert.references());
   }
 

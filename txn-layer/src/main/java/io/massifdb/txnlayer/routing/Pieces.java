@@ -27,7 +27,8 @@ final class Pieces {
       case Request.ResolveIntent resolve ->
           new Request.ResolveIntent(part, resolve.transaction(), resolve.committedAt());
       case Request.TrimIntents trim -> new Request.TrimIntents(part, trim.above(), trim.upTo());
-      case Request.ReleaseLocks release -> new Request.ReleaseLocks(part, release.goesOn());
+      case Request.ReleaseLocks release ->
+          new Request.ReleaseLocks(part, release.goesOn(), release.kept());
       case Request.Scan scan -> clipScan(scan, part);
       case Request.MetaScan scan -> new Request.MetaScan(part, scan.reverse(), scan.limit());
       case Request.Upkeep.KeepHistory keep ->

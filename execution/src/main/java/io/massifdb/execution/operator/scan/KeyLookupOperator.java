@@ -72,7 +72,7 @@ public final class KeyLookupOperator implements Operator {
 
   private Batch join(Batch batch) {
     @Nullable Key[] wanted = locker.keys(batch);
-    Map<Key, byte[]> found = locker.fetch(wanted);
+    Map<Key, byte[]> found = locker.fetchNewest(wanted);
     Reads.lookup(locker.data().usage(), plan, wanted.length, found.size());
     BatchBuilder builder = new BatchBuilder(pairTypes);
     int inputWidth = batch.columnCount();

@@ -2,14 +2,17 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Fetches rows by their full key.
@@ -50,7 +53,7 @@ public final class PointGetOperator implements Operator {
           Math.min(keys.size(), next + Math.min(plan.locking().locks() ? wanted : ALL, batchRows));
       List<Key> chunk = keys.subList(next, end);
       next = end;
-      Batch batch = fetch(chunk);
+      Batch batch = fetch(testsBeforeLocking() ? matching(chunk) : chunk);
       if (batch.size() > 0) {
         return batch;
       }
@@ -58,7 +61,28 @@ public final class PointGetOperator implements Operator {
     return null;
   }
 
+  /// At READ COMMITTED a row that does not match in the snapshot is neither awaited nor locked.
+  private boolean testsBeforeLocking() {
+    Expression filter = plan.filter();
+    return plan.locking().locks()
+        && data.isReadCommitted()
+        && filter != null
+        && !ExpressionTree.isVolatile(filter);
+  }
+
+  private List<Key> matching(List<Key> chunk) {
+    List<Key> present = new ArrayList<>(chunk.size());
+    List<byte[]> rows = present(chunk, data.getAll(chunk, Locking.NONE), present);
+    Batch passed =
+        new EntryProgram(plan.index(), plan.sources(), plan.filter(), List.of())
+            .run(present, rows, context);
+    return IntStream.range(0, passed.size()).mapToObj(i -> present.get(passed.row(i))).toList();
+  }
+
   private List<byte @Nullable []> read(List<Key> chunk) {
+    if (plan.locking().locks()) {
+      return data.lockRows(chunk, plan.locking(), /* searched= */ false);
+    }
     ColumnsRead columns = new ColumnsRead(plan.index().valueLayout(), plan.sources());
     if (plan.locking().equals(Locking.NONE) && !columns.areAll()) {
       return data.getPart(chunk, columns);
@@ -68,9 +92,9 @@ public final class PointGetOperator implements Operator {
         : data.getAll(chunk, plan.locking());
   }
 
-  private Batch fetch(List<Key> chunk) {
-    List<byte @Nullable []> values = read(chunk);
-    List<Key> present = new ArrayList<>(chunk.size());
+  /// Returns the values that exist, and adds their keys to `present`.
+  private static List<byte[]> present(
+      List<Key> chunk, List<byte @Nullable []> values, List<Key> present) {
     List<byte[]> rows = new ArrayList<>(chunk.size());
     for (int i = 0; i < chunk.size(); i++) {
       byte[] value = values.get(i);
@@ -79,6 +103,12 @@ public final class PointGetOperator implements Operator {
         rows.add(value);
       }
     }
+    return rows;
+  }
+
+  private Batch fetch(List<Key> chunk) {
+    List<Key> present = new ArrayList<>(chunk.size());
+    List<byte[]> rows = present(chunk, read(chunk), present);
     data.usage().read(plan.index().tableId(), plan.index().indexId(), chunk.size(), rows.size());
     Batch passed = entries.run(present, rows, context);
     return plan.columns().isEmpty() ? passed.withoutColumns() : passed;

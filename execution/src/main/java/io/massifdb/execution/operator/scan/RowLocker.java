@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Locks the rows of a unique index whose keys are computed from a batch.
@@ -40,6 +41,11 @@ record RowLocker(
 
   /// The rows that are there and were not left out, locked, by one request of sorted keys.
   Map<Key, byte[]> fetch(@Nullable Key[] wanted) {
+    return fetch(wanted, sorted -> data.getAll(sorted, locking));
+  }
+
+  private static Map<Key, byte[]> fetch(
+      @Nullable Key[] wanted, Function<List<Key>, List<byte @Nullable []>> read) {
     TreeMap<Key, byte[]> found = new TreeMap<>();
     for (Key key : wanted) {
       if (key != null) {
@@ -50,7 +56,7 @@ record RowLocker(
       return found;
     }
     List<Key> sorted = List.copyOf(found.keySet());
-    List<byte @Nullable []> values = data.getAll(sorted, locking);
+    List<byte @Nullable []> values = read.apply(sorted);
     for (int i = 0; i < sorted.size(); i++) {
       byte[] value = values.get(i);
       if (value == null) {
@@ -60,5 +66,10 @@ record RowLocker(
       }
     }
     return found;
+  }
+
+  /// The same for a caller that tests the rows again, and so can take newer versions.
+  Map<Key, byte[]> fetchNewest(@Nullable Key[] wanted) {
+    return fetch(wanted, sorted -> data.lockRows(sorted, locking, /* searched= */ true));
   }
 }

@@ -1,0 +1,173 @@
+package io.massifdb.execution.write;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.LockNotAvailableException;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+/// The table rows that hold the arbiter keys of some proposed rows. Free keys are locked, and for
+// DO
+/// UPDATE the holders are too. As in PostgreSQL, a row that has to wait holds none of its own keys
+/// meanwhile, nor those of later rows.
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+final class ConflictHolders {
+  private final TableLayout table;
+  private final List<IndexLayout> arbiters;
+  private final boolean updates;
+  private final DataAccess data;
+
+  /// DO NOTHING reads only the columns of the index entry.
+  private final Map<Key, @Nullable Object[]> holders = new HashMap<>();
+
+  /// Free keys that were locked, and that no row has taken yet.
+  private final Set<Key> unused = new TreeSet<>();
+
+  private DataAccess.Claims claims;
+
+  ConflictHolders(TableLayout table, List<IndexLayout> arbiters, boolean updates, DataAccess data) {
+    this.table = table;
+    this.arbiters = arbiters;
+    this.updates = updates;
+    this.data = data;
+    this.claims = data.claims();
+  }
+
+  /// Returns false, with nothing locked, if one of several rows has to wait.
+  boolean find(List<@Nullable Object[]> rows) {
+    claims = data.claims();
+    if (locksAllKeys() || (rows.size() == 1 && keys(rows.getFirst()).size() <= 1)) {
+      lookUp(rows, WaitPolicy.WAIT);
+      return true;
+    }
+    while (true) {
+      try {
+        lookUp(rows, WaitPolicy.NO_WAIT);
+        return true;
+      } catch (LockNotAvailableException _) {
+        claims.giveBackAll();
+      }
+      if (rows.size() > 1) {
+        return false;
+      }
+      if (awaitHolder(rows)) {
+        return true;
+      }
+    }
+  }
+
+  /// Above READ COMMITTED, what DO UPDATE has read must not change, so it gives nothing back.
+  private boolean locksAllKeys() {
+    return updates && !data.isReadCommitted();
+  }
+
+  /// Waits for each key of the one row in turn. Returns false if all were free.
+  private boolean awaitHolder(List<@Nullable Object[]> row) {
+    holders.clear();
+    unused.clear();
+    for (IndexLayout index : arbiters) {
+      lookUpIn(index, row, WaitPolicy.WAIT);
+      if (!holders.isEmpty()) {
+        return true;
+      }
+      claims.giveBackAll();
+    }
+    return false;
+  }
+
+  private void lookUp(List<@Nullable Object[]> rows, WaitPolicy policy) {
+    holders.clear();
+    unused.clear();
+    arbiters.forEach(index -> lookUpIn(index, rows, policy));
+  }
+
+  private void lookUpIn(IndexLayout index, List<@Nullable Object[]> rows, WaitPolicy policy) {
+    List<Key> keys =
+        rows.stream().filter(index::mayConflict).map(index::key).distinct().sorted().toList();
+    Locking locking = new Locking(LockStrength.NO_KEY_EXCLUSIVE, policy);
+    boolean settled = keys.isEmpty();
+    while (!settled) {
+      // Who deletes a row locks it before its entries, so an entry must not be locked first here.
+      List<byte @Nullable []> entries =
+          locksAllKeys() || (updates && index.primary())
+              ? data.check(keys, locking)
+              : claims.claim(keys, policy);
+      Map<Key, @Nullable Object[]> byPrimaryKey = new TreeMap<>();
+      for (int i = 0; i < keys.size(); i++) {
+        Key key = keys.get(i);
+        byte[] entry = entries.get(i);
+        if (entry == null) {
+          holders.remove(key);
+          unused.add(key);
+          continue;
+        }
+        @Nullable Object[] holder = new @Nullable Object[table.columns().size()];
+        index.decode(key.bytes(), entry, holder);
+        holders.put(key, holder);
+        if (updates && !index.primary()) {
+          byPrimaryKey.put(table.primary().key(holder), holder);
+        }
+      }
+      settled = byPrimaryKey.isEmpty() || lockAndFill(index, byPrimaryKey, locking);
+    }
+  }
+
+  /// Returns false if the rows were read later than their entries, which may have changed.
+  private boolean lockAndFill(
+      IndexLayout index, Map<Key, @Nullable Object[]> rows, Locking locking) {
+    DataAccess.Claims sinceEntries = data.claims();
+    Iterator<byte @Nullable []> stored = data.check(List.copyOf(rows.keySet()), locking).iterator();
+    if (data.isReadCommitted() && sinceEntries.haveMoved()) {
+      return false;
+    }
+    rows.forEach((key, holder) -> {
+      byte[] value = stored.next();
+      if (value == null) {
+        throw new AssertionError("index " + index.name() + " has an entry without a row");
+      }
+      table.primary().decode(key.bytes(), value, holder);
+    });
+    return true;
+  }
+
+  private List<Key> keys(@Nullable Object[] row) {
+    return arbiters.stream().filter(it -> it.mayConflict(row)).map(it -> it.key(row)).toList();
+  }
+
+  /// The table row that the row conflicts with.
+  @Nullable Object @Nullable [] of(@Nullable Object[] row) {
+    for (Key key : keys(row)) {
+      @Nullable Object[] holder = holders.get(key);
+      if (holder != null) {
+        return holder;
+      }
+    }
+    return null;
+  }
+
+  void add(@Nullable Object[] written) {
+    for (Key key : keys(written)) {
+      holders.put(key, written);
+      unused.remove(key);
+    }
+  }
+
+  void remove(@Nullable Object[] replaced) {
+    keys(replaced).forEach(holders::remove);
+  }
+
+  /// A row that met a conflict on one key leaves its other keys free.
+  void giveBackUnused() {
+    claims.giveBackUnwritten(List.copyOf(unused));
+  }
+}

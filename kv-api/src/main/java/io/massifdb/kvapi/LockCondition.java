@@ -1,0 +1,14 @@
+package io.massifdb.kvapi;
+
+/** When a read by key takes its lock. */
+public enum LockCondition {
+  ALWAYS,
+  /** A key without a row at S is read as without a lock. */
+  IF_PRESENT,
+  /** A row at S is not locked, but the read waits for a transaction that may remove it. */
+  IF_ABSENT;
+
+  public boolean locks(boolean present) {
+    return this == ALWAYS || present == (this == IF_PRESENT);
+  }
+}
