@@ -231,7 +231,7 @@ public final class Node implements ClusterService, AutoCloseable {
             new SnapshotHandover(
                 snapshots, liveTransactions.statusSource(transport, seams.clock())),
             settings.transactions());
-    own.useKeyLocksWhen(() -> clusterSettings.isActive(FormatFeature.KEY_LOCKS));
+    own.useFeaturesWhen(clusterSettings::isActive);
     this.transactions = own;
     this.catalog =
         new CatalogStore(

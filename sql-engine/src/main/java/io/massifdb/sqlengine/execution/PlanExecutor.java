@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -68,13 +69,16 @@ public final class PlanExecutor {
   private final PolicyInputs policyInputs;
   private final SessionTriggers triggers;
   private final SessionJournal journal;
+  private final StatementRetries retries;
   private boolean followed;
 
   public PlanExecutor(
       SessionContext session,
       SqlServices services,
       SessionTransaction transaction,
-      SessionResources resources) {
+      SessionResources resources,
+      StatementRetries retries) {
+    this.retries = retries;
     this.session = session;
     this.services = services;
     this.transaction = transaction;
@@ -89,6 +93,10 @@ public final class PlanExecutor {
 
   public SessionPlans plans() {
     return plans;
+  }
+
+  public StatementRetries retries() {
+    return retries;
   }
 
   public InternalExecutor own() {
@@ -354,13 +362,12 @@ public final class PlanExecutor {
     services.statistics().noteChanges(tableId, rows);
   }
 
-  public void forEachBatch(PlannedStatement plan, Consumer<Batch> sink) {
+  public void forEachBatch(
+      PlannedStatement plan, Consumer<Batch> sink, BooleanSupplier canUndo, Runnable undo) {
     requireRights(plan);
     requireWritable(plan);
-    try (ResultCursor cursor = open(plan, evaluation(List.of()))) {
-      for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        sink.accept(batch);
-      }
+    try (ResultCursor cursor =
+        retries.drained(() -> open(plan, evaluation(List.of())), sink, canUndo, undo)) {
       consequences(cursor.references());
     }
   }
@@ -398,8 +405,9 @@ public final class PlanExecutor {
         context(plan.order(), evaluation(arguments.values()), profile, false);
     open.observe(profile::add);
     try {
-      try (ResultCursor cursor = Executor.execute(plan.plan(), context)) {
-        cursor.drain();
+      try (ResultCursor cursor =
+          retries.drained(
+              () -> Executor.execute(plan.plan(), context), _ -> {}, () -> true, () -> {})) {
         consequences(cursor.references());
       }
       atEnd.run();

@@ -175,7 +175,7 @@ public final class NestedStatements {
     NestedQuery query = query(plan, bindings);
     return plan.plan().isReadOnly() && sink.pause() != RowSink.Pause.COMMITS
         ? query.stream(sink)
-        : query.complete(sink, attempts);
+        : query.complete(sink);
   }
 
   /** Opens a query for a cursor, whose owner keeps its view and closes it. */

@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.cursor.RoutineCursors;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
+import io.massifdb.sqlengine.execution.StatementRetries;
 import io.massifdb.sqlengine.explain.ExplainCommand;
 import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.plpgsql.PlPgSql;
@@ -106,7 +107,9 @@ final class SessionWiring {
             watch);
 
     // Queries and DML.
-    var executor = new PlanExecutor(session, services, transaction, resources);
+    var executor =
+        new PlanExecutor(
+            session, services, transaction, resources, new StatementRetries(transaction, attempts));
     resources.routines().spoolBy(executor::spool);
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =

@@ -247,11 +247,6 @@ public final class StatementLifecycle {
     }
   }
 
-  /** See {@link Attempts#retried}. */
-  public void retried(RuntimeException conflict) {
-    attempts.retried(conflict);
-  }
-
   public boolean isRunning() {
     return watch.isRunning();
   }

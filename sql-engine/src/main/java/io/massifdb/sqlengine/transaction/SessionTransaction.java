@@ -674,6 +674,9 @@ public final class SessionTransaction {
       case BLOCK -> {
         status = Status.FAILED;
         releaseRows();
+        if (!savepoints.isEmpty()) {
+          open().unlockSince(savepoints.getLast().at().step());
+        }
       }
       case IDLE, FAILED -> {}
     }
