@@ -61,6 +61,9 @@ public enum FormatFeature {
   /// Row locks that depend on whether the row exists, and that are weakened again.
   CONDITIONAL_ROW_LOCKS(9),
 
+  /// A new leaseholder asks the gateways for their row locks, and commits confirm theirs.
+  RECLAIMED_ROW_LOCKS(9),
+
   /// Lock queues alone guard tables and advisory locks, without the fences and key locks that older
   /// nodes heed.
   LOCK_QUEUES(9);

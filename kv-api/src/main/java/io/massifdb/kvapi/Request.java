@@ -144,8 +144,14 @@ public sealed interface Request {
    * Validates that nothing foreign was committed in {@code (from, to]} in the span and no live
    * foreign intent sits at or below {@code to}; raises the timestamp cache to {@code to} under the
    * same latch (R5).
+   *
+   * @param ofLock also refused unless the transaction has held the row's lock since {@code from}
    */
-  record Refresh(KeySpan span, Timestamp from, Timestamp to) implements Request {}
+  record Refresh(KeySpan span, Timestamp from, Timestamp to, boolean ofLock) implements Request {
+    public Refresh(KeySpan span, Timestamp from, Timestamp to) {
+      this(span, from, to, false);
+    }
+  }
 
   // ---- transactional writes, wanted at the header's S (R4)
   // -------------------------------------------------

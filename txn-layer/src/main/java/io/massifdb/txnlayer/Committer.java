@@ -57,7 +57,7 @@ final class Committer {
       // An UPDATE to what a row is already writes nothing: a lock that was lost must still be
       // found.
       if (!state.validatedReads().isEmpty()
-          && !refresher.refreshForCommit(state.lastHeader().readTimestamp())) {
+          && !refresher.refreshForCommit(state.lastHeader().readTimestamp(), false)) {
         throw conflict();
       }
       if (!state.locked.isEmpty()) {
@@ -68,7 +68,7 @@ final class Committer {
     Timestamp at = state.snapshot();
     CommitPlan plan = CommitPlan.of(state.buffer);
     // Guards of earlier statements at READ COMMITTED; elsewhere all reads are valid at S already.
-    if (!refresher.refreshForCommit(at)) {
+    if (!refresher.refreshForCommit(at, false)) {
       throw conflict();
     }
     Attempt attempt = new Attempt(plan, state.header());
@@ -76,7 +76,7 @@ final class Committer {
     if (attempt.metLooseChange) {
       // Reading again and one phase cost less than intents, a record and their removal.
       Timestamp fresh = state.draw();
-      if (!refresher.refreshForCommit(fresh)) {
+      if (!refresher.refreshForCommit(fresh, false)) {
         throw conflict();
       }
       state.moveSnapshot(fresh);
@@ -222,8 +222,9 @@ final class Committer {
     /** The reads that the leaseholder may refresh itself, should S not be possible (F7). */
     private CommitForm.OnePhase onePhaseForm(KeySpan range) {
       List<KeySpan> here = new ArrayList<>();
-      // Only the gateway can repeat a check.
-      boolean elsewhere = !state.checks.reads().isEmpty();
+      // Only the gateway can repeat a check, or have a lock confirmed.
+      boolean elsewhere =
+          !state.checks.reads().isEmpty() || !state.held.confirmations(false).isEmpty();
       for (Key key : refresher.looselyRead()) {
         elsewhere |= !offersLoose || !range.contains(key);
         here.add(KeySpan.of(key));
@@ -391,7 +392,7 @@ final class Committer {
 
     private @Nullable RuntimeException refreshed(Timestamp to) {
       try {
-        return refresher.refreshForCommit(to) ? null : conflict();
+        return refresher.refreshForCommit(to, true) ? null : conflict();
       } catch (RuntimeException e) {
         return e;
       }

@@ -68,4 +68,8 @@ final class Guards {
   void allValidAt(Timestamp at) {
     guards.replaceAll((_, guard) -> new Guard(Timestamp.max(guard.validAt, at), guard.step));
   }
+
+  boolean has(Key key) {
+    return guards.containsKey(KeySpan.of(key));
+  }
 }

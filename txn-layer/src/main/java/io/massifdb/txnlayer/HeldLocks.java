@@ -3,22 +3,29 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.ReclaimedLock;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The row locks of a transaction in the order of their steps, so that it can give back those since
  * a step. Beyond a limit, locks are not listed and stay to the end. Confined to the transaction's
- * thread.
+ * thread, except {@link #addTo}.
  */
 final class HeldLocks {
+  /** So many locks of a transaction are reclaimed in a range, and confirmed at its commit. */
+  private static final int RECLAIMED_MAX = 4_000;
+
   private final TransactionState state;
-  private final TreeMap<Key, Grant> granted = new TreeMap<>();
+  private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
 
   /** A request that failed may have locked any row of its span. */
   private final List<Asked> asked = new ArrayList<>();
@@ -26,7 +33,7 @@ final class HeldLocks {
   /** From this step on, the lists are incomplete. */
   private long fullSince = Long.MAX_VALUE;
 
-  private record Grant(LockStrength strength, long step, @Nullable Grant weaker) {}
+  private record Grant(LockStrength strength, long step, Timestamp since, @Nullable Grant weaker) {}
 
   private record Asked(KeySpan span, LockStrength strength, long step) {}
 
@@ -44,7 +51,12 @@ final class HeldLocks {
   void granted(Key key, LockStrength strength) {
     long step = state.nextStep();
     if (lists(key, step) && !holds(key, strength)) {
-      granted.put(key, new Grant(strength, step, granted.get(key)));
+      if (granted.isEmpty()) {
+        state.gateway.registry().registerLocks(state.id(), this);
+      }
+      Grant weaker = granted.get(key);
+      granted.put(
+          key, new Grant(strength, step, weaker == null ? state.snapshot() : weaker.since, weaker));
     }
   }
 
@@ -58,6 +70,41 @@ final class HeldLocks {
   boolean holds(Key key, LockStrength strength) {
     Grant grant = granted.get(key);
     return grant != null && grant.strength.compareTo(strength) >= 0;
+  }
+
+  void addTo(List<ReclaimedLock> locks, TransactionId id, KeySpan span) {
+    granted.subMap(span.start(), span.end()).entrySet().stream()
+        .limit(RECLAIMED_MAX)
+        .forEach(it ->
+            locks.add(
+                new ReclaimedLock(
+                    id,
+                    state.gateway.self(),
+                    it.getKey(),
+                    it.getValue().strength,
+                    it.getValue().since)));
+  }
+
+  /**
+   * Asks whether the locks have lasted that were not merely taken to write their rows. At READ
+   * COMMITTED they may protect later reads of other rows, which nothing validates.
+   *
+   * @param ofWritten also those of rows that a later statement wrote; an intent may replace them
+   */
+  List<Request> confirmations(boolean ofWritten) {
+    if (!state.confirmsLocks || granted.size() > RECLAIMED_MAX) {
+      return List.of();
+    }
+    List<Request> requests = new ArrayList<>();
+    granted.forEach((key, grant) -> {
+      if (grant.strength != LockStrength.KEY_SHARED
+          && state.guards.has(key)
+          && !state.writeThrough.mayHaveLaid(key)
+          && (ofWritten || state.buffer.visible(key, Integer.MAX_VALUE) == null)) {
+        requests.add(new Request.Refresh(KeySpan.of(key), grant.since, grant.since, true));
+      }
+    });
+    return requests;
   }
 
   /** Returns to the locks that were held at the step. */

@@ -40,19 +40,19 @@ final class Refresher {
 
   /** True when every read is valid at {@code to}; throws when that could not be found out. */
   boolean refresh(Timestamp to, @Nullable Cancellation cancellation) {
-    return refresh(to, false, cancellation, List.of(), new TreeMap<>());
+    return refresh(to, false, List.of(), cancellation, List.of(), new TreeMap<>());
   }
 
   /** The same; if it needs a round, the keys are read in it too and put into {@code rows}. */
   boolean refreshAndRead(Timestamp to, List<Key> keys, Map<Key, byte @Nullable []> rows) {
-    return refresh(to, false, state.cancellation, keys, rows);
+    return refresh(to, false, List.of(), state.cancellation, keys, rows);
   }
 
   /**
    * As {@link #refresh}, for a commit: rows whose write validates them are left out. Their intents
    * are (or will be, in the same round) refused if a newer version exists.
    */
-  boolean refreshForCommit(Timestamp to) {
+  boolean refreshForCommit(Timestamp to, boolean intentsAreLaid) {
     List<Request> checked = new ArrayList<>();
     for (ReadSpan read : state.checks.reads()) {
       if (read.validAt().isBefore(to)) {
@@ -62,16 +62,18 @@ final class Refresher {
     if (!checked.isEmpty() && !send(checked, to, null, new TreeMap<>())) {
       state.checks.repeatAt(to);
     }
-    return refresh(to, true, null, List.of(), new TreeMap<>());
+    return refresh(
+        to, true, state.held.confirmations(!intentsAreLaid), null, List.of(), new TreeMap<>());
   }
 
   private boolean refresh(
       Timestamp to,
       boolean writesValidate,
+      List<Request> confirmations,
       @Nullable Cancellation cancellation,
       List<Key> alsoRead,
       Map<Key, byte @Nullable []> rows) {
-    List<Request> requests = new ArrayList<>();
+    List<Request> requests = new ArrayList<>(confirmations);
     for (ReadSpan read : state.validatedReads()) {
       if (read.validAt().isBefore(to) && !(writesValidate && isValidatedByWrite(read))) {
         requests.add(new Request.Refresh(read.span(), read.validAt(), to));

@@ -1,7 +1,9 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.ReclaimedLock;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.TransactionStatusSource;
@@ -10,6 +12,9 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.txnlayer.leader.MessageCodec;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -23,6 +28,7 @@ public final class TransactionRegistry {
   private final ConcurrentSkipListMap<TransactionId, Timestamp> live =
       new ConcurrentSkipListMap<>();
 
+  private final Map<TransactionId, HeldLocks> locking = new ConcurrentSkipListMap<>();
   private final Beginnings beginnings = new Beginnings();
 
   void register(TransactionId id, Timestamp oldestSnapshot) {
@@ -33,6 +39,21 @@ public final class TransactionRegistry {
   void deregister(TransactionId id) {
     beginnings.ended(id);
     live.remove(id);
+    locking.remove(id);
+  }
+
+  /** The transaction has got its first row lock. */
+  void registerLocks(TransactionId id, HeldLocks locks) {
+    if (live.containsKey(id)) {
+      locking.put(id, locks);
+    }
+  }
+
+  /** The row locks that the live transactions hold in the span. */
+  public List<ReclaimedLock> locksIn(KeySpan span) {
+    List<ReclaimedLock> locks = new ArrayList<>();
+    locking.forEach((id, held) -> held.addTo(locks, id, span));
+    return locks;
   }
 
   /** To be called before a transaction is begun by a range; closed when it is registered. */
@@ -60,13 +81,18 @@ public final class TransactionRegistry {
   public Transport.Handler handler() {
     return (from, payload, reply) -> {
       TransactionId id;
+      KeySpan span;
       try {
+        span = MessageCodec.locksSpan(payload);
         id = MessageCodec.statusTransaction(payload);
       } catch (RuntimeException e) {
         reply.error("malformed status request");
         return;
       }
-      reply.ok(MessageCodec.statusReply(isAlive(id)));
+      reply.ok(
+          span == null
+              ? MessageCodec.statusReply(isAlive(id))
+              : MessageCodec.locksReply(locksIn(span)));
     };
   }
 

@@ -139,6 +139,9 @@ final class TransactionState {
   /** Whether all nodes know {@link LockCondition}, and can weaken a lock. */
   boolean hasConditionalLocks;
 
+  /** Whether the commit asks if its locks have lasted; see {@link HeldLocks#confirmations}. */
+  boolean confirmsLocks;
+
   /** Whether the commit validates the reads that are no guards. */
   boolean validatesPlainReads;
 

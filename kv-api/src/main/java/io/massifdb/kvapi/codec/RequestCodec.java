@@ -31,7 +31,8 @@ final class RequestCodec {
               KvProto.Refresh.newBuilder()
                   .setSpan(PartsCodec.span(refresh.span()))
                   .setFrom(refresh.from().value())
-                  .setTo(refresh.to().value()));
+                  .setTo(refresh.to().value())
+                  .setOfLock(refresh.ofLock()));
       case Request.Put put -> builder.setPut(put(put));
       case Request.ConditionalPut put ->
           builder.setConditionalPut(
@@ -129,7 +130,8 @@ final class RequestCodec {
         yield new Request.Refresh(
             PartsCodec.span(refresh.getSpan()),
             new Timestamp(refresh.getFrom()),
-            new Timestamp(refresh.getTo()));
+            new Timestamp(refresh.getTo()),
+            refresh.getOfLock());
       }
       case PUT -> {
         KvProto.Put put = request.getPut();

@@ -1,8 +1,11 @@
 package io.massifdb.kvapi.port;
 
 import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.ReclaimedLock;
 import io.massifdb.kvapi.TransactionId;
+import java.util.List;
 
 /** Asks a gateway about a transaction of its own. Blocks shortly. */
 @FunctionalInterface
@@ -13,5 +16,10 @@ public interface TransactionStatusSource {
   /** Whether the gateway is known to answer nothing any more. Does not block. */
   default boolean isLost(NodeId gateway) {
     return false;
+  }
+
+  /** The row locks in the span, of all gateways that answer soon, latest first. */
+  default List<ReclaimedLock> locksIn(KeySpan span) {
+    return List.of();
   }
 }

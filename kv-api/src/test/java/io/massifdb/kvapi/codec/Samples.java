@@ -126,7 +126,7 @@ final class Samples {
     WaitPolicy wait = oneOf(List.of(WaitPolicy.values()));
     int sequence = random.nextInt(Integer.MAX_VALUE);
     return switch (which) {
-      case 0 -> new Request.Get(key(), lock, wait);
+      case 0 -> new Request.Get(key(), lock, wait, oneOf(List.of(LockCondition.values())));
       case 1 -> {
         KeySpans spans = spans();
         yield new Request.Scan(
@@ -140,7 +140,7 @@ final class Samples {
             list(this::pair),
             maybeBytes());
       }
-      case 2 -> new Request.Refresh(span(), timestamp(), timestamp());
+      case 2 -> new Request.Refresh(span(), timestamp(), timestamp(), sequence % 2 == 0);
       case 3 -> new Request.Put(key(), bytes(), sequence, maybeTimestamp());
       case 4 -> new Request.ConditionalPut(key(), bytes(), sequence);
       case 5 -> new Request.Delete(key(), sequence, maybeTimestamp());
@@ -158,7 +158,7 @@ final class Samples {
       case 10 -> new Request.HeartbeatTransaction(key(), transaction());
       case 11 -> new Request.ResolveIntent(span(), transaction(), maybeTimestamp());
       case 12 -> new Request.RemoveRecord(key(), transaction());
-      case 13 -> new Request.ReleaseLocks(span());
+      case 13 -> sequence % 2 == 0 ? new Request.ReleaseLocks(span()) : new Request.ReleaseLocks(span(), true, LockStrength.SHARED);
       case 14 -> new Request.MetaGet(key());
       case 15 -> new Request.MetaScan(span(), random.nextBoolean(), random.nextInt(99));
       case 16 -> new Request.MetaPut(key(), maybeBytes(), maybeBytes());

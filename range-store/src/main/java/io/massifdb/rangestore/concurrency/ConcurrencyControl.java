@@ -5,6 +5,8 @@ import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.mvcc.Intent;
@@ -212,13 +214,25 @@ public final class ConcurrencyControl {
     }
   }
 
+  public boolean isHeldSince(TransactionId transaction, Key key, Timestamp since) {
+    mutex.lock();
+    try {
+      return locks.isHeldSince(transaction, key, since);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
   /** Locks the key if nobody is in the way. */
-  public boolean tryLock(
-      TransactionId transaction, NodeId gateway, Key key, LockStrength strength) {
+  public boolean tryLock(TransactionHeader header, Key key, LockStrength strength) {
     mutex.lock();
     try {
       return locks.tryAcquire(
-          new LockTable.Claim(transaction, key, strength, new LockTable.Holding(gateway, false)));
+          new LockTable.Claim(
+              header.id(),
+              key,
+              strength,
+              new LockTable.Holding(header.gateway(), false, header.readTimestamp())));
     } finally {
       mutex.unlock();
     }

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.util.ArrayDeque;
@@ -67,8 +68,13 @@ final class LockTable {
    * How long a lock is meant to be held, and where its holder can be asked.
    *
    * @param scoped it ends with the request (a write that had to wait), not with the transaction
+   * @param since the lowest S at which a read has taken it; ZERO if an earlier lease granted it
    */
-  record Holding(NodeId gateway, boolean scoped) {}
+  record Holding(NodeId gateway, boolean scoped, Timestamp since) {
+    Holding(NodeId gateway, boolean scoped) {
+      this(gateway, scoped, Timestamp.MAX);
+    }
+  }
 
   /** One holder of a key; {@code intent} null: a lock. */
   record Holder(
@@ -418,17 +424,23 @@ final class LockTable {
     }
   }
 
-  /** Locks that were held elsewhere are held here. */
+  /** Whether the lock has lasted: one that was lost and taken again has a later timestamp. */
+  boolean isHeldSince(TransactionId transaction, Key key, Timestamp since) {
+    Queue queue = queues.get(key);
+    Holder holder = queue == null ? null : queue.locks.get(transaction);
+    return holder != null && holder.holding() != null && !holder.holding().since().isAfter(since);
+  }
+
+  /** Locks that were held elsewhere are held here. Of two that conflict, the first counts. */
   void inherit(List<HeldLock> locks) {
     for (HeldLock lock : locks) {
-      Queue queue = queues.computeIfAbsent(lock.key(), _ -> new Queue());
-      hold(
-          queue,
-          new Claim(
-              lock.transaction(), lock.key(), lock.strength(), new Holding(lock.gateway(), false)));
-      if (queue.isEmpty()) {
-        queues.remove(lock.key());
-      }
+      var _ =
+          tryAcquire(
+              new Claim(
+                  lock.transaction(),
+                  lock.key(),
+                  lock.strength(),
+                  new Holding(lock.gateway(), false, Timestamp.ZERO)));
     }
   }
 
@@ -562,7 +574,11 @@ final class LockTable {
     Holding holding = claim.holding();
     if (own != null && own.holding() != null) {
       strength = own.strength().compareTo(strength) > 0 ? own.strength() : strength;
-      holding = new Holding(holding.gateway(), holding.scoped() && own.holding().scoped());
+      holding =
+          new Holding(
+              holding.gateway(),
+              holding.scoped() && own.holding().scoped(),
+              Timestamp.min(holding.since(), own.holding().since()));
       if (strength != LockStrength.KEY_SHARED) {
         queue.speculating.remove(claim.transaction());
       } else if (own.strength() == LockStrength.SPECULATIVE

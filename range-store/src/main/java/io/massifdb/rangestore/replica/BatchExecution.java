@@ -278,6 +278,10 @@ final class BatchExecution {
     if (!replica.tenures().holds(tenure)) {
       return new Round.Again(false);
     }
+    if (hasLostLock()) {
+      return new Round.Finished(
+          all(new Answer.Refused(Answer.Reason.CONFLICT, "a row lock was lost")));
+    }
     Round way = speculatedOn();
     if (way != null) {
       return way;
@@ -328,6 +332,19 @@ final class BatchExecution {
       return awaitQuorum(leads, limit) && leads.join() ? finished(answers) : new Round.Again(true);
     }
     return propose(tenure, turn, answers, hold, closing);
+  }
+
+  private boolean hasLostLock() {
+    for (Request request : batch.requests()) {
+      if (request instanceof Request.Refresh refresh
+          && refresh.ofLock()
+          && !replica
+              .concurrency()
+              .isHeldSince(header().id(), refresh.span().start(), refresh.from())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private @Nullable Round speculatedOn() {
@@ -510,9 +527,7 @@ final class BatchExecution {
       boolean free =
           wish.onlyWaits()
               ? firstBlocked(List.of(wish.key()), wish.strength()) == null
-              : replica
-                  .concurrency()
-                  .tryLock(header.id(), header.gateway(), wish.key(), wish.strength());
+              : replica.concurrency().tryLock(header, wish.key(), wish.strength());
       if (!free) {
         return new Round.Met(
             Obstacle.lock(wish.key(), wish.strength(), hasUndecided(), wish.waitPolicy()));

@@ -54,9 +54,10 @@ final class LeaseTransfer {
   private static void leaveLocks(Replica replica) {
     List<HeldLock> locks = replica.concurrency().heldLocks(KeySpan.ALL);
     Tenure tenure = replica.tenures().present();
-    if (tenure == null || locks.isEmpty()) {
+    if (tenure == null) {
       return;
     }
+    // Also when there are none, or the next lease would reclaim locks that this one took away.
     MvccWriter writer = new MvccWriter();
     new LeftLocks(tenure.term(), locks).writeTo(writer, replica.range());
     var _ =

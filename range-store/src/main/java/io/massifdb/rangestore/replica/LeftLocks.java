@@ -13,6 +13,7 @@ import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The locks that a lease left to the one after it. Written by the last command before a transfer, a
@@ -57,10 +58,10 @@ record LeftLocks(long term, List<HeldLock> locks) {
     writer.meta(LocalKeys.leftLocks(range), sink.toBytes());
   }
 
-  /** What the lease before the one of this term has left. */
-  static List<HeldLock> before(long term, EngineReader engine, RangeId range) {
+  /** What the lease before the one of this term has left; null if it was not handed over. */
+  static @Nullable List<HeldLock> before(long term, EngineReader engine, RangeId range) {
     LeftLocks left = read(engine, range);
-    return left.term + 1 == term ? left.locks : List.of();
+    return left.term + 1 == term ? left.locks : null;
   }
 
   /** What was left last, be it long ago. */

@@ -117,9 +117,7 @@ final class SplitExecution {
     RangeStatistics whole = replica.state().statistics();
     writer.addStatistics(replica.reader().holdsNothing(right.span()) ? whole : whole.half());
     List<HeldLock> locks = replica.concurrency().heldLocks(right.span());
-    if (!locks.isEmpty()) {
-      new LeftLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);
-    }
+    new LeftLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);
     return replica
         .proposer()
         .propose(tenure, range.epoch(), writer, Command.Effects.split(left, right, byHand));

@@ -1,14 +1,17 @@
 package io.massifdb.rangestore.replica;
 
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.changes.HoldFence;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
+import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.loop.ReplicaGroup;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -98,15 +101,30 @@ final class TenureKeeper {
               new RecordLiveness(services.clock(), settings.recordTimeout()),
               new ClosingTracker(applier.closed()),
               new HoldFence(mark));
+      List<HeldLock> locks = locksBefore(begun.term());
       if (!holds(begun)) {
         return null;
       }
-      concurrency.beginLease(LeftLocks.before(begun.term(), services.engine(), group.range()));
+      concurrency.beginLease(locks);
       tenure = begun;
       return begun;
     } finally {
       lock.unlock();
     }
+  }
+
+  private List<HeldLock> locksBefore(long term) {
+    List<HeldLock> left = LeftLocks.before(term, services.engine(), group.range());
+    if (left != null) {
+      return left;
+    }
+    KeySpan span = applier.state().descriptor().span();
+    if (span.end().compareTo(Keys.TABLES_START) <= 0) {
+      return List.of();
+    }
+    return services.statuses().locksIn(span).stream()
+        .map(it -> new HeldLock(it.transaction(), it.key(), it.strength(), it.gateway()))
+        .toList();
   }
 
   private Timestamp lowWaterMark(Duration budget) {

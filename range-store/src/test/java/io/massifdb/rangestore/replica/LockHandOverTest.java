@@ -84,7 +84,7 @@ class LockHandOverTest {
   }
 
   @Test
-  void aTransferWithoutLocksWritesNothing() {
+  void aTransferWithoutLocksSaysSo() {
     int before = h.group("a").proposals.get();
     transfer("a");
     assertThat(h.group("a").proposals).hasValue(before);

@@ -1,7 +1,12 @@
 package io.massifdb.txnlayer.leader;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.ReclaimedLock;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.codec.MalformedMessageException;
@@ -15,6 +20,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Bytes of the channels ORACLE, WAITS and TRANSACTION_STATUS ({@code massif.txnlayer.v1}). */
 public final class MessageCodec {
+  /** By their numbers in a message. */
+  private static final List<LockStrength> STRENGTHS =
+      List.of(
+          LockStrength.KEY_SHARED,
+          LockStrength.SHARED,
+          LockStrength.NO_KEY_EXCLUSIVE,
+          LockStrength.EXCLUSIVE);
+
   private MessageCodec() {}
 
   public static byte[] drawRequest(int count) {
@@ -135,6 +148,49 @@ public final class MessageCodec {
 
   public static boolean statusAlive(byte[] bytes) {
     return parse(() -> TxnLayerProto.StatusReply.parseFrom(bytes).getAlive());
+  }
+
+  public static byte[] locksRequest(KeySpan span) {
+    return TxnLayerProto.StatusRequest.newBuilder()
+        .setLocksStart(ByteString.copyFrom(span.start().bytes()))
+        .setLocksEnd(ByteString.copyFrom(span.end().bytes()))
+        .build()
+        .toByteArray();
+  }
+
+  /** Null when the request asks for the status of a transaction. */
+  public static @Nullable KeySpan locksSpan(byte[] bytes) {
+    TxnLayerProto.StatusRequest request = parse(() -> TxnLayerProto.StatusRequest.parseFrom(bytes));
+    return request.getLocksEnd().isEmpty()
+        ? null
+        : new KeySpan(
+            new Key(request.getLocksStart().toByteArray()),
+            new Key(request.getLocksEnd().toByteArray()));
+  }
+
+  public static byte[] locksReply(List<ReclaimedLock> locks) {
+    TxnLayerProto.StatusReply.Builder reply = TxnLayerProto.StatusReply.newBuilder();
+    for (ReclaimedLock lock : locks) {
+      reply.addLocks(
+          TxnLayerProto.RowLock.newBuilder()
+              .setTransaction(lock.transaction().begin().value())
+              .setKey(ByteString.copyFrom(lock.key().bytes()))
+              .setStrength(STRENGTHS.indexOf(lock.strength()))
+              .setSince(lock.since().value()));
+    }
+    return reply.build().toByteArray();
+  }
+
+  public static List<ReclaimedLock> locks(byte[] bytes, NodeId gateway) {
+    return parse(() -> TxnLayerProto.StatusReply.parseFrom(bytes)).getLocksList().stream()
+        .map(it ->
+            new ReclaimedLock(
+                transaction(it.getTransaction()),
+                gateway,
+                new Key(it.getKey().toByteArray()),
+                STRENGTHS.get(it.getStrength()),
+                new Timestamp(it.getSince())))
+        .toList();
   }
 
   private static TransactionId transaction(long begin) {

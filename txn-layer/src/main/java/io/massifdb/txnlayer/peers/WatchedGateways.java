@@ -1,12 +1,16 @@
 package io.massifdb.txnlayer.peers;
 
 import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.ReclaimedLock;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.TransactionStatusSource;
+import java.util.List;
 
 /** Also knows which gateways are lost, so that nobody waits long for what they hold. */
-public record WatchedGateways(TransactionStatusSource gateways, PeerWatch peers)
+public record WatchedGateways(
+    TransactionStatusSource gateways, PeerWatch peers, LockReclaim reclaim)
     implements TransactionStatusSource {
   @Override
   public CoordinatorStanding standing(NodeId gateway, TransactionId transaction) {
@@ -16,5 +20,10 @@ public record WatchedGateways(TransactionStatusSource gateways, PeerWatch peers)
   @Override
   public boolean isLost(NodeId gateway) {
     return peers.isLost(gateway);
+  }
+
+  @Override
+  public List<ReclaimedLock> locksIn(KeySpan span) {
+    return reclaim.locksIn(span, peers);
   }
 }

@@ -23,7 +23,8 @@ final class Pieces {
       return request;
     }
     return switch (request) {
-      case Request.Refresh refresh -> new Request.Refresh(part, refresh.from(), refresh.to());
+      case Request.Refresh refresh ->
+          new Request.Refresh(part, refresh.from(), refresh.to(), refresh.ofLock());
       case Request.ResolveIntent resolve ->
           new Request.ResolveIntent(part, resolve.transaction(), resolve.committedAt());
       case Request.TrimIntents trim -> new Request.TrimIntents(part, trim.above(), trim.upTo());

@@ -1,0 +1,118 @@
+package io.massifdb.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.server.node.NodeSettings;
+import java.time.Duration;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Row locks outlast the crash of their leaseholder. A transaction that loses one does no harm. */
+class LostRowLockTest {
+  private final ScriptedCluster world =
+      new ScriptedCluster(3, NodeSettings.DEFAULT.withCatalogLease(Duration.ofMinutes(2)));
+
+  @ParameterizedTest
+  @CsvSource({
+    "SERIALIZABLE, true, 40001",
+    "READ COMMITTED, true, 40001",
+    "READ COMMITTED, false, 23503"
+  })
+  void theSecondToCommitFails(String isolation, boolean deletionFirst, String state) {
+    play((child, deleter) -> {
+      child.query("BEGIN ISOLATION LEVEL " + isolation);
+      child.query("INSERT INTO child VALUES (1)");
+      machine(1).pause();
+      deleter.query("BEGIN ISOLATION LEVEL " + isolation);
+      deleter.query("DELETE FROM parent WHERE id = 1");
+      machine(1).resume();
+      (deletionFirst ? deleter : child).query("COMMIT");
+      fails(deletionFirst ? child : deleter, "COMMIT", state);
+      assertThat(child.query("SELECT id FROM child EXCEPT SELECT id FROM parent").rows()).isEmpty();
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SERIALIZABLE", "READ COMMITTED"})
+  void aNewLeaseholderReclaimsLocks(String isolation) {
+    play((holder, other) -> {
+      holder.query("BEGIN ISOLATION LEVEL " + isolation);
+      holder.query("SELECT FROM parent FOR SHARE");
+      machine(0).crash();
+      fails(other, "SELECT FROM parent FOR UPDATE NOWAIT", "55P03");
+      other.query("SELECT FROM parent FOR SHARE NOWAIT");
+      holder.query("INSERT INTO child VALUES (1)");
+      holder.query("COMMIT");
+      other.query("SELECT FROM parent FOR UPDATE NOWAIT");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, SELECT 1",
+    "1, INSERT INTO child VALUES (1)",
+    "1, SELECT FROM parent FOR UPDATE",
+    "1, DELETE FROM parent"
+  })
+  void whoseLockWentToAnotherDoesNotCommit(int leaseholder, String next) {
+    play((holder, other) -> {
+      moveLeasesTo(machine(leaseholder), LostRowLockTest::isOfTables);
+      holder.query("BEGIN ISOLATION LEVEL READ COMMITTED");
+      holder.query("SELECT FROM parent FOR UPDATE");
+      machine(1).pause();
+      other.query("SELECT FROM parent FOR UPDATE");
+      machine(1).resume();
+      holder.query(next);
+      fails(holder, "COMMIT", "40001");
+    });
+  }
+
+  private static void fails(SimulatedClient client, String sql, String state) {
+    assertThatThrownBy(() -> client.query(sql))
+        .hasMessageNotContaining("schema lease")
+        .isInstanceOfSatisfying(
+            SqlException.class, it -> assertThat(it.state().code()).isEqualTo(state));
+  }
+
+  /** The tables are led by the first machine, and the clients use the other two. */
+  private void play(BiConsumer<SimulatedClient, SimulatedClient> script) {
+    world.play(() -> {
+      try (SimulatedClient holder = world.connect(machine(1), "holder");
+          SimulatedClient other = world.connect(machine(2), "other")) {
+        holder.query("CREATE TABLE parent (id int PRIMARY KEY)");
+        holder.query("CREATE TABLE child (id int PRIMARY KEY REFERENCES parent)");
+        holder.query("INSERT INTO parent VALUES (1)");
+        // The system range stays elsewhere, or schema leases would run out.
+        moveLeasesTo(machine(2), _ -> true);
+        moveLeasesTo(machine(0), LostRowLockTest::isOfTables);
+        script.accept(holder, other);
+      }
+    });
+  }
+
+  private static boolean isOfTables(KeySpan span) {
+    return span.start().compareTo(Keys.TABLES_START) >= 0;
+  }
+
+  private SimulatedMachine machine(int index) {
+    return world.cluster().machines().get(index);
+  }
+
+  private void moveLeasesTo(SimulatedMachine target, Predicate<KeySpan> which) {
+    for (SimulatedMachine machine : world.cluster().machines()) {
+      machine.replicas().stream()
+          .filter(it ->
+              it.isLeaseholder()
+                  && which.test(it.descriptor().span())
+                  && !machine.id().equals(target.id()))
+          .forEach(it -> machine.transfer(it.descriptor(), target.id()));
+    }
+    world.sleep(Duration.ofMillis(500));
+  }
+}

@@ -1,0 +1,69 @@
+package io.massifdb.txnlayer.peers;
+
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.ReclaimedLock;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.TransactionRegistry;
+import io.massifdb.txnlayer.leader.MessageCodec;
+import io.massifdb.txnlayer.routing.Deadline;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+
+/**
+ * Asks all gateways for their row locks, for a lease that was not handed over. The range serves
+ * nothing meanwhile, so a node that is late loses its locks. Thread-safe.
+ *
+ * @param gateways empty while some node may not know the question
+ */
+public record LockReclaim(
+    TransactionRegistry own,
+    Transport transport,
+    Clock clock,
+    Supplier<List<NodeDescriptor>> gateways) {
+  private static final Duration WAIT = Duration.ofMillis(250);
+
+  List<ReclaimedLock> locksIn(KeySpan span, PeerWatch peers) {
+    List<ReclaimedLock> locks = new ArrayList<>();
+    Map<NodeId, CompletableFuture<byte[]>> replies = new LinkedHashMap<>();
+    for (NodeDescriptor node : gateways.get()) {
+      if (node.id().equals(transport.self())) {
+        locks.addAll(own.locksIn(span));
+      } else {
+        replies.put(
+            node.id(),
+            transport.call(
+                node.id(),
+                Transport.Channel.TRANSACTION_STATUS,
+                MessageCodec.locksRequest(span),
+                WAIT));
+      }
+    }
+    Deadline deadline = Deadline.in(clock, WAIT);
+    try {
+      for (Map.Entry<NodeId, CompletableFuture<byte[]>> reply : replies.entrySet()) {
+        if (!peers.isSilent(reply.getKey())) {
+          var _ = clock.await(reply.getValue(), deadline.remaining());
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    replies.forEach((node, reply) -> {
+      if (reply.state() == Future.State.SUCCESS) {
+        locks.addAll(MessageCodec.locks(reply.resultNow(), node));
+      }
+    });
+    locks.sort(Comparator.comparing(ReclaimedLock::since).reversed());
+    return locks;
+  }
+}
