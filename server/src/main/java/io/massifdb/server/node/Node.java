@@ -94,6 +94,7 @@ import io.massifdb.txnlayer.oracle.DrawnTimestamps;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
 import io.massifdb.txnlayer.oracle.VoterClocks;
+import io.massifdb.txnlayer.peers.LockReclaim;
 import io.massifdb.txnlayer.peers.NearestReplica;
 import io.massifdb.txnlayer.peers.PeerWatch;
 import io.massifdb.txnlayer.peers.WatchedGateways;
@@ -272,7 +273,17 @@ public final class Node implements ClusterService, AutoCloseable {
                 nodes,
                 oracle,
                 new DeadlockClient(transport, seams.clock(), ranges, deadlockServer),
-                new WatchedGateways(liveTransactions.statusSource(transport, seams.clock()), peers),
+                new WatchedGateways(
+                    liveTransactions.statusSource(transport, seams.clock()),
+                    peers,
+                    new LockReclaim(
+                        liveTransactions,
+                        transport,
+                        seams.clock(),
+                        () ->
+                            clusterSettings.isActive(FormatFeature.RECLAIMED_ROW_LOCKS)
+                                ? addresses.all()
+                                : List.of())),
                 new ScanProgramEvaluator(),
                 snapshots,
                 holds),
