@@ -289,6 +289,7 @@ final class BufferedTransaction implements Transaction {
 
   @Override
   public void catchUp() {
+    state.endSnapshot();
     if (state.isolation == IsolationLevel.SERIALIZABLE
         && !state.readOnly
         && state.keptSnapshot == null) {

@@ -14,8 +14,7 @@ final class Refusals {
           new TransactionRetryException(
               "could not serialize access due to concurrent update", Origin.CHANGE);
       case DEADLOCK -> new DeadlockException("deadlock detected");
-      case LOCK_NOT_AVAILABLE ->
-          new LockNotAvailableException("could not obtain lock on row: " + message);
+      case LOCK_NOT_AVAILABLE -> new LockNotAvailableException("could not obtain lock on row");
       case LOCK_TIMEOUT -> new LockNotAvailableException("canceling statement due to lock timeout");
       case ABORTED -> new TransactionAbortedException("the transaction was aborted: " + message);
       case DESCRIPTOR_EXPIRED ->

@@ -187,7 +187,10 @@ public interface Transaction {
   /** The same for those of the keys that were not written. */
   void unlockUnwritten(List<Key> keys, long step);
 
-  /** At SERIALIZABLE, moves the snapshot to the present if all that was read is the same there. */
+  /**
+   * Between statements, moves S to the present: at READ COMMITTED, and at SERIALIZABLE if all that
+   * was read is the same there.
+   */
   void catchUp();
 
   /**

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
@@ -158,7 +159,10 @@ final class Samples {
       case 10 -> new Request.HeartbeatTransaction(key(), transaction());
       case 11 -> new Request.ResolveIntent(span(), transaction(), maybeTimestamp());
       case 12 -> new Request.RemoveRecord(key(), transaction());
-      case 13 -> sequence % 2 == 0 ? new Request.ReleaseLocks(span()) : new Request.ReleaseLocks(span(), true, LockStrength.SHARED);
+      case 13 ->
+          sequence % 2 == 0
+              ? new Request.ReleaseLocks(span())
+              : new Request.ReleaseLocks(span(), true, LockStrength.SHARED);
       case 14 -> new Request.MetaGet(key());
       case 15 -> new Request.MetaScan(span(), random.nextBoolean(), random.nextInt(99));
       case 16 -> new Request.MetaPut(key(), maybeBytes(), maybeBytes());

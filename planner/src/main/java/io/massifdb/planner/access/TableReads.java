@@ -33,7 +33,15 @@ public final class TableReads {
   static PhysicalPlan by(Read read, IndexLayout index, SpanBuilder.Spans spans, boolean reverse) {
     List<Expression> rest = new ArrayList<>(read.conjuncts());
     rest.removeIf(conjunct -> spans.used().contains(conjunct));
-    return AccessPaths.isDirect(read, index)
+    // A scan would also lock the rows that a condition at the gateway then drops.
+    boolean locksTooMany =
+        read.locking().locks()
+            && index.primary()
+            && !spans.template().isPoints(index.keyColumns().size())
+            && Each.any(
+                read.testedOn(index, rest),
+                it -> !ExpressionTree.isPushable(it) && !ExpressionTree.isVolatile(it));
+    return AccessPaths.isDirect(read, index) && !locksTooMany
         ? directRead(read, index, spans.template(), rest, reverse)
         : lookupRead(read, index, spans.template(), rest, reverse);
   }

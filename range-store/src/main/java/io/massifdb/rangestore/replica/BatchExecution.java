@@ -419,10 +419,13 @@ final class BatchExecution {
       return false;
     }
     MvccReader reader = replica.reader();
-    Timestamp at = header().readTimestamp();
     return switch (get.condition()) {
       case ALWAYS -> true;
-      case IF_PRESENT -> ReadEvaluation.isPresent(reader, get.key(), at);
+      // A statement of several rows first asks without waiting. Its marks are wanted: they keep the
+      // holder's other changes out of its snapshot.
+      case IF_PRESENT ->
+          get.waitPolicy() == WaitPolicy.WAIT
+              && ReadEvaluation.isPresent(reader, get.key(), header().readTimestamp());
       case IF_ABSENT -> reader.newest(get.key()) == null;
     };
   }

@@ -87,7 +87,7 @@ class LockHandOverTest {
   void aTransferWithoutLocksSaysSo() {
     int before = h.group("a").proposals.get();
     transfer("a");
-    assertThat(h.group("a").proposals).hasValue(before);
+    assertThat(h.group("a").proposals).hasValue(before + 1);
   }
 
   @Test

@@ -28,7 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.postgresql.PGConnection;
 
-/** Two transactions at READ COMMITTED wait, fail and end as they do on PostgreSQL. */
+/**
+ * Two transactions at READ COMMITTED wait, fail and end as they do on PostgreSQL, except that it
+ * waits where a commit here checks again.
+ */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReadCommittedTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
@@ -84,7 +87,7 @@ class ReadCommittedTest {
           running.put(name, threads.submit(() -> outcome(sessions.get(name), parts[0])));
         }
         if (expected.equals("waits")) {
-          // A request that only finds out whether it must wait is in no queue.
+
           while (outcome(s, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
             assertThat(running.get(name)).as(step).isNotDone();
           }
