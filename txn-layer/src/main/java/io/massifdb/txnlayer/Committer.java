@@ -65,6 +65,7 @@ final class Committer {
       }
       return new CommitResult.ReadOnly();
     }
+    state.checks.takeTurn();
     Timestamp at = state.snapshot();
     CommitPlan plan = CommitPlan.of(state.buffer);
     // Guards of earlier statements at READ COMMITTED; elsewhere all reads are valid at S already.

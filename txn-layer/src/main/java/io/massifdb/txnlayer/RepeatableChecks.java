@@ -1,7 +1,10 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Confined to the transaction's thread.
  */
 final class RepeatableChecks {
+  /** More spans than these come from an index, where the checks of others lie elsewhere. */
+  private static final int TURNS_MAX = 16;
+
   private final TransactionState state;
   private final ReadSpans reads;
   private final Set<Runnable> checks = new LinkedHashSet<>();
@@ -71,6 +77,29 @@ final class RepeatableChecks {
 
   List<ReadSpan> reads() {
     return reads.all();
+  }
+
+  /**
+   * Before the commit lays intents. Two transactions that each write where both have searched would
+   * wait for each other's intents when they repeat their checks, so they commit in turn. The lock
+   * is on a key that no row has.
+   */
+  void takeTurn() {
+    if (reads.isEmpty()) {
+      return;
+    }
+    List<Request> locks =
+        reads.all().stream()
+            .map(ReadSpan::span)
+            .filter(it ->
+                !it.isPoint() && !state.buffer.overlay(it, Integer.MAX_VALUE, 1, false).isEmpty())
+            .<Request>map(
+                it -> new Request.Get(it.start().next(), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+            .toList();
+    if (!locks.isEmpty() && locks.size() <= TURNS_MAX) {
+      // The commit is as safe without its turn.
+      var _ = new LockingGets(state).send(state.header(), locks);
+    }
   }
 
   /** Throws the error of a check that fails there. */

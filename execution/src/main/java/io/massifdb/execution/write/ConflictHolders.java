@@ -16,10 +16,6 @@ import java.util.Set;
 /// The table rows that hold the arbiter keys of some proposed rows. Free keys are locked, and for
 /// DO UPDATE the holders are too. As in PostgreSQL, a row that has to wait holds none of its own
 /// keys meanwhile, nor those of later rows.
-import java.util.TreeMap;
-import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
-
 final class ConflictHolders {
   private final TableLayout table;
   private final List<IndexLayout> arbiters;

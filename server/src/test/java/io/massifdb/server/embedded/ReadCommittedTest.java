@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +98,31 @@ class ReadCommittedTest {
         }
       }
     }
+  }
+
+  @Test
+  void cascadesWithoutAnIndexCommitSideBySide() throws Exception {
+    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+      for (Future<Integer> each :
+          IntStream.range(50, 54).mapToObj(id -> threads.submit(() -> deleteOften(id))).toList()) {
+        var _ = each.get();
+      }
+    }
+  }
+
+  private static int deleteOften(int id) throws SQLException {
+    try (Connection connection = CLUSTER.connect(id % 3)) {
+      for (int i = 0; i < 100; i++) {
+        run(
+            connection,
+            "INSERT INTO t VALUES (" + id + ")",
+            "INSERT INTO child VALUES (%1$d, %1$d)".formatted(id),
+            "BEGIN ISOLATION LEVEL READ COMMITTED",
+            "DELETE FROM t WHERE id = " + id,
+            "COMMIT");
+      }
+    }
+    return id;
   }
 
   /** The first column of the rows, or the SQLSTATE. */
