@@ -13,6 +13,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
 /// The table rows that hold the arbiter keys of some proposed rows. Free keys are locked, and for
 /// DO UPDATE the holders are too. As in PostgreSQL, a row that has to wait holds none of its own
 /// keys meanwhile, nor those of later rows.
