@@ -56,8 +56,8 @@ final class Committer {
     if (state.buffer.isEmpty()) {
       // An UPDATE to what a row is already writes nothing: a lock that was lost must still be
       // found.
-      if (!state.reads.isEmpty()
-          && !refresher.refreshForCommit(state.lastHeader().readTimestamp())) {
+      if (!state.validatedReads().isEmpty()
+          && !refresher.refreshForCommit(state.lastHeader().readTimestamp(), false)) {
         throw conflict();
       }
       if (!state.locked.isEmpty()) {
@@ -65,10 +65,11 @@ final class Committer {
       }
       return new CommitResult.ReadOnly();
     }
+    state.checks.takeTurn();
     Timestamp at = state.snapshot();
     CommitPlan plan = CommitPlan.of(state.buffer);
     // Guards of earlier statements at READ COMMITTED; elsewhere all reads are valid at S already.
-    if (!refresher.refreshForCommit(at)) {
+    if (!refresher.refreshForCommit(at, false)) {
       throw conflict();
     }
     Attempt attempt = new Attempt(plan, state.header());
@@ -76,7 +77,7 @@ final class Committer {
     if (attempt.metLooseChange) {
       // Reading again and one phase cost less than intents, a record and their removal.
       Timestamp fresh = state.draw();
-      if (!refresher.refreshForCommit(fresh)) {
+      if (!refresher.refreshForCommit(fresh, false)) {
         throw conflict();
       }
       state.moveSnapshot(fresh);
@@ -222,12 +223,14 @@ final class Committer {
     /** The reads that the leaseholder may refresh itself, should S not be possible (F7). */
     private CommitForm.OnePhase onePhaseForm(KeySpan range) {
       List<KeySpan> here = new ArrayList<>();
-      boolean elsewhere = false;
+      // Only the gateway can repeat a check, or have a lock confirmed.
+      boolean elsewhere =
+          !state.checks.reads().isEmpty() || !state.held.confirmations(false).isEmpty();
       for (Key key : refresher.looselyRead()) {
         elsewhere |= !offersLoose || !range.contains(key);
         here.add(KeySpan.of(key));
       }
-      for (ReadSpan read : state.reads.all()) {
+      for (ReadSpan read : state.validatedReads()) {
         if (refresher.isValidatedByWrite(read)) {
           continue;
         }
@@ -347,7 +350,7 @@ final class Committer {
     private CommitResult commitRecordAt(Timestamp at) {
       Timestamp target = at;
       while (true) {
-        TransactionException invalid = refreshed(target);
+        RuntimeException invalid = refreshed(target);
         if (invalid != null) {
           return settled(record.abort(), invalid);
         }
@@ -388,16 +391,16 @@ final class Committer {
       }
     }
 
-    private @Nullable TransactionException refreshed(Timestamp to) {
+    private @Nullable RuntimeException refreshed(Timestamp to) {
       try {
-        return refresher.refreshForCommit(to) ? null : conflict();
-      } catch (TransactionException e) {
+        return refresher.refreshForCommit(to, true) ? null : conflict();
+      } catch (RuntimeException e) {
         return e;
       }
     }
 
     /** The end by a found-out fate; {@code otherwise}: what to throw when it is aborted. */
-    private CommitResult settled(Fate fate, TransactionException otherwise) {
+    private CommitResult settled(Fate fate, RuntimeException otherwise) {
       return switch (fate) {
         case Fate.Committed(Timestamp at) -> done(at, null);
         case Fate.Aborted() -> {

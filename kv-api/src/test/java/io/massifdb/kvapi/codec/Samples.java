@@ -10,6 +10,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
@@ -126,7 +127,7 @@ final class Samples {
     WaitPolicy wait = oneOf(List.of(WaitPolicy.values()));
     int sequence = random.nextInt(Integer.MAX_VALUE);
     return switch (which) {
-      case 0 -> new Request.Get(key(), lock, wait);
+      case 0 -> new Request.Get(key(), lock, wait, oneOf(List.of(LockCondition.values())));
       case 1 -> {
         KeySpans spans = spans();
         yield new Request.Scan(
@@ -140,7 +141,7 @@ final class Samples {
             list(this::pair),
             maybeBytes());
       }
-      case 2 -> new Request.Refresh(span(), timestamp(), timestamp());
+      case 2 -> new Request.Refresh(span(), timestamp(), timestamp(), sequence % 2 == 0);
       case 3 -> new Request.Put(key(), bytes(), sequence, maybeTimestamp());
       case 4 -> new Request.ConditionalPut(key(), bytes(), sequence);
       case 5 -> new Request.Delete(key(), sequence, maybeTimestamp());
@@ -158,7 +159,10 @@ final class Samples {
       case 10 -> new Request.HeartbeatTransaction(key(), transaction());
       case 11 -> new Request.ResolveIntent(span(), transaction(), maybeTimestamp());
       case 12 -> new Request.RemoveRecord(key(), transaction());
-      case 13 -> new Request.ReleaseLocks(span());
+      case 13 ->
+          sequence % 2 == 0
+              ? new Request.ReleaseLocks(span())
+              : new Request.ReleaseLocks(span(), true, LockStrength.SHARED);
       case 14 -> new Request.MetaGet(key());
       case 15 -> new Request.MetaScan(span(), random.nextBoolean(), random.nextInt(99));
       case 16 -> new Request.MetaPut(key(), maybeBytes(), maybeBytes());

@@ -84,10 +84,10 @@ class LockHandOverTest {
   }
 
   @Test
-  void aTransferWithoutLocksWritesNothing() {
+  void aTransferWithoutLocksSaysSo() {
     int before = h.group("a").proposals.get();
     transfer("a");
-    assertThat(h.group("a").proposals).hasValue(before);
+    assertThat(h.group("a").proposals).hasValue(before + 1);
   }
 
   @Test

@@ -95,6 +95,7 @@ import io.massifdb.txnlayer.oracle.DrawnTimestamps;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
 import io.massifdb.txnlayer.oracle.VoterClocks;
+import io.massifdb.txnlayer.peers.LockReclaim;
 import io.massifdb.txnlayer.peers.NearestReplica;
 import io.massifdb.txnlayer.peers.PeerWatch;
 import io.massifdb.txnlayer.peers.WatchedGateways;
@@ -232,7 +233,7 @@ public final class Node implements ClusterService, AutoCloseable {
             new SnapshotHandover(
                 snapshots, liveTransactions.statusSource(transport, seams.clock())),
             settings.transactions());
-    own.useKeyLocksWhen(() -> clusterSettings.isActive(FormatFeature.KEY_LOCKS));
+    own.useFeaturesWhen(clusterSettings::isActive);
     this.transactions = own;
     DeadlockClient deadlocks = new DeadlockClient(transport, seams.clock(), ranges, deadlockServer);
     this.catalog =
@@ -275,7 +276,17 @@ public final class Node implements ClusterService, AutoCloseable {
                 nodes,
                 oracle,
                 deadlocks,
-                new WatchedGateways(liveTransactions.statusSource(transport, seams.clock()), peers),
+                new WatchedGateways(
+                    liveTransactions.statusSource(transport, seams.clock()),
+                    peers,
+                    new LockReclaim(
+                        liveTransactions,
+                        transport,
+                        seams.clock(),
+                        () ->
+                            clusterSettings.isActive(FormatFeature.RECLAIMED_ROW_LOCKS)
+                                ? addresses.all()
+                                : List.of())),
                 new ScanProgramEvaluator(),
                 snapshots,
                 holds),

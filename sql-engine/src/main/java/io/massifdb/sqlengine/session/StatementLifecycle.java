@@ -253,11 +253,6 @@ public final class StatementLifecycle {
     }
   }
 
-  /** See {@link Attempts#retried}. */
-  public void retried(RuntimeException conflict) {
-    attempts.retried(conflict);
-  }
-
   /** Shows a statement as active while its preparation waits for a lock. */
   public Work.Scope showWait() {
     String sql = preparing;

@@ -682,6 +682,7 @@ public final class SessionTransaction {
         if (savepoints.isEmpty()) {
           locks.releaseAll();
         } else {
+          open().unlockSince(savepoints.getLast().at().step());
           locks.releaseTo(savepoints.getLast().locks());
         }
       }

@@ -23,11 +23,13 @@ final class Pieces {
       return request;
     }
     return switch (request) {
-      case Request.Refresh refresh -> new Request.Refresh(part, refresh.from(), refresh.to());
+      case Request.Refresh refresh ->
+          new Request.Refresh(part, refresh.from(), refresh.to(), refresh.ofLock());
       case Request.ResolveIntent resolve ->
           new Request.ResolveIntent(part, resolve.transaction(), resolve.committedAt());
       case Request.TrimIntents trim -> new Request.TrimIntents(part, trim.above(), trim.upTo());
-      case Request.ReleaseLocks release -> new Request.ReleaseLocks(part, release.goesOn());
+      case Request.ReleaseLocks release ->
+          new Request.ReleaseLocks(part, release.goesOn(), release.kept());
       case Request.Scan scan -> clipScan(scan, part);
       case Request.MetaScan scan -> new Request.MetaScan(part, scan.reverse(), scan.limit());
       case Request.Upkeep.KeepHistory keep ->

@@ -1,0 +1,189 @@
+package io.massifdb.txnlayer;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.ReclaimedLock;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The row locks of a transaction in the order of their steps, so that it can give back those since
+ * a step. Beyond a limit, locks are not listed and stay to the end. Confined to the transaction's
+ * thread, except {@link #addTo}.
+ */
+final class HeldLocks {
+  /** So many locks of a transaction are reclaimed in a range, and confirmed at its commit. */
+  private static final int RECLAIMED_MAX = 4_000;
+
+  private final TransactionState state;
+  private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
+
+  /** A request that failed may have locked any row of its span. */
+  private final List<Asked> asked = new ArrayList<>();
+
+  /** From this step on, the lists are incomplete. */
+  private long fullSince = Long.MAX_VALUE;
+
+  private record Grant(LockStrength strength, long step, Timestamp since, @Nullable Grant weaker) {}
+
+  private record Asked(KeySpan span, LockStrength strength, long step) {}
+
+  HeldLocks(TransactionState state) {
+    this.state = state;
+  }
+
+  void asked(KeySpan span, LockStrength strength) {
+    long step = state.nextStep();
+    if (lists(span.start(), step) && !(span.isPoint() && holds(span.start(), strength))) {
+      asked.add(new Asked(span, strength, step));
+    }
+  }
+
+  void granted(Key key, LockStrength strength) {
+    long step = state.nextStep();
+    if (lists(key, step) && !holds(key, strength)) {
+      if (granted.isEmpty()) {
+        state.gateway.registry().registerLocks(state.id(), this);
+      }
+      Grant weaker = granted.get(key);
+      granted.put(
+          key, new Grant(strength, step, weaker == null ? state.snapshot() : weaker.since, weaker));
+    }
+  }
+
+  private boolean lists(Key key, long step) {
+    if (Math.max(granted.size(), asked.size()) >= TransactionState.EXACT_ROWS_MAX) {
+      fullSince = Math.min(fullSince, step);
+    }
+    return step < fullSince && TransactionState.isOfTable(key);
+  }
+
+  boolean holds(Key key, LockStrength strength) {
+    Grant grant = granted.get(key);
+    return grant != null && grant.strength.compareTo(strength) >= 0;
+  }
+
+  void addTo(List<ReclaimedLock> locks, TransactionId id, KeySpan span) {
+    granted.subMap(span.start(), span.end()).entrySet().stream()
+        .limit(RECLAIMED_MAX)
+        .forEach(it ->
+            locks.add(
+                new ReclaimedLock(
+                    id,
+                    state.gateway.self(),
+                    it.getKey(),
+                    it.getValue().strength,
+                    it.getValue().since)));
+  }
+
+  /**
+   * Asks whether the locks have lasted that were not merely taken to write their rows. At READ
+   * COMMITTED they may protect later reads of other rows, which nothing validates.
+   *
+   * @param ofWritten also those of rows that a later statement wrote; an intent may replace them
+   */
+  List<Request> confirmations(boolean ofWritten) {
+    if (!state.confirmsLocks || granted.size() > RECLAIMED_MAX) {
+      return List.of();
+    }
+    List<Request> requests = new ArrayList<>();
+    granted.forEach((key, grant) -> {
+      if (grant.strength != LockStrength.KEY_SHARED
+          && state.guards.has(key)
+          && !state.writeThrough.mayHaveLaid(key)
+          && (ofWritten || state.buffer.visible(key, Integer.MAX_VALUE) == null)) {
+        requests.add(new Request.Refresh(KeySpan.of(key), grant.since, grant.since, true));
+      }
+    });
+    return requests;
+  }
+
+  /** Returns to the locks that were held at the step. */
+  void giveBackSince(long step) {
+    Set<Request> releases = new LinkedHashSet<>();
+    while (!asked.isEmpty() && asked.getLast().step > step) {
+      undo(asked.removeLast(), step, releases);
+    }
+    if (fullSince > step) {
+      fullSince = Long.MAX_VALUE;
+    }
+    send(releases);
+  }
+
+  private void undo(Asked request, long step, Set<Request> releases) {
+    KeySpan span = request.span;
+    Key from = span.start();
+    for (Key key : List.copyOf(granted.subMap(from, span.end()).keySet())) {
+      Grant kept = revert(key, step);
+      if (kept == null) {
+        continue;
+      }
+      if (from.compareTo(key) < 0) {
+        releases.add(release(new KeySpan(from, key)));
+      }
+      from = key.next();
+      if (state.hasConditionalLocks && kept.strength.compareTo(request.strength) < 0) {
+        releases.add(new Request.ReleaseLocks(KeySpan.of(key), true, kept.strength));
+      }
+    }
+    if (from.compareTo(span.end()) < 0) {
+      releases.add(release(new KeySpan(from, span.end())));
+    }
+  }
+
+  /** Returns what was held at the step. */
+  private @Nullable Grant revert(Key key, long step) {
+    Grant grant = granted.get(key);
+    while (grant != null && grant.step > step) {
+      state.lockedRows.forget(key);
+      grant = grant.weaker;
+    }
+    if (grant == null) {
+      granted.remove(key);
+    } else {
+      granted.put(key, grant);
+    }
+    return grant;
+  }
+
+  /** Gives back the locks on those of the keys that had none at the step, with their guards. */
+  void giveBack(List<Key> keys, long step) {
+    Set<Request> releases = new LinkedHashSet<>();
+    for (Key key : keys) {
+      Grant grant = granted.get(key);
+      if (grant == null
+          || grant.step <= step
+          || grant.weaker != null
+          || fullSince != Long.MAX_VALUE) {
+        continue;
+      }
+      var _ = revert(key, step);
+      state.guards.forget(key, step);
+      if (!state.ahead.hasLocked(key)) {
+        releases.add(release(KeySpan.of(key)));
+      } else {
+        state.locked.remove(key, KeySpan.of(key));
+      }
+    }
+    send(releases);
+  }
+
+  private void send(Set<Request> releases) {
+    if (!releases.isEmpty()) {
+      state.gateway.cleanup().giveBackLocks(state.lastHeader(), List.copyOf(releases));
+    }
+  }
+
+  static Request release(KeySpan span) {
+    return new Request.ReleaseLocks(span, true, LockStrength.NONE);
+  }
+}
