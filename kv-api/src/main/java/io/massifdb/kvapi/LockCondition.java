@@ -5,7 +5,9 @@ public enum LockCondition {
   ALWAYS,
   /** A key without a row at S is read as without a lock. */
   IF_PRESENT,
-  /** A row at S is not locked, but the read waits for a transaction that may remove it. */
+  /**
+   * A row at S is not locked, but the read waits for a transaction that may change or remove it.
+   */
   IF_ABSENT;
 
   public boolean locks(boolean present) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-/// Changes that hold up no reader or writer and abort nobody.
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// Changes that hold up no reader or writer and abort nobody.
 class ConcurrentlyTest {
   private static final List<String> LEVELS =
       List.of("READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE");

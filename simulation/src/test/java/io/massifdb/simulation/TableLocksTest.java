@@ -3,12 +3,12 @@ package io.massifdb.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-/// Table locks between sessions of three nodes, in virtual time.
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
+/// Table locks between sessions of three nodes, in virtual time.
 class TableLocksTest {
   private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
   private static final List<String> MODES =

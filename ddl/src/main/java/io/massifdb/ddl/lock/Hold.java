@@ -2,13 +2,13 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.ddl.lease.NodeLease;
 import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// A lock that an owner has.
 ///
 /// @param catalogVersion under which the owner began to use the object
 /// @param ticket null for a lock of the fast path
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-
 record Hold(LockRequest request, NodeLease lease, long catalogVersion, @Nullable Ticket ticket) {
   static List<Ticket> tickets(List<Hold> holds) {
     return holds.stream().flatMap(it -> Stream.ofNullable(it.ticket())).toList();

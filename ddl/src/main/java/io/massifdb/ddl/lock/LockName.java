@@ -2,9 +2,6 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
-/// What a lock is on.
-///
-/// @param scope the database of an advisory lock, or the object within which a name is unique
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import java.nio.ByteBuffer;
@@ -12,6 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
 
+/// What a lock is on.
+///
+/// @param scope the database of an advisory lock, or the object within which a name is unique
 public record LockName(Kind kind, long scope, long id) {
   public enum Kind {
     /// A table, a view or another object of the catalog.

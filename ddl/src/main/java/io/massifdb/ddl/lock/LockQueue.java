@@ -2,15 +2,15 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
-/// Who holds one lock and who waits for it, in the order in which they are served.
-///
-/// Every change grants what can be granted, and may be applied twice: its first answer can be lost.
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// Who holds one lock and who waits for it, in the order in which they are served.
+///
+/// Every change grants what can be granted, and may be applied twice: its first answer can be lost.
 record LockQueue(List<Claim> claims) {
   static final LockQueue EMPTY = new LockQueue(List.of());
 

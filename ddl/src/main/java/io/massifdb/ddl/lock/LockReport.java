@@ -1,9 +1,9 @@
 package io.massifdb.ddl.lock;
 
 import java.util.List;
-/// What an owner holds and waits for, for the views of locks.
 import org.jspecify.annotations.Nullable;
 
+/// What an owner holds and waits for, for the views of locks.
 public record LockReport(List<LockRequest> held, LockReport.@Nullable Wait waiting) {
   public static final LockReport NONE = new LockReport(List.of(), null);
 

@@ -5,8 +5,6 @@ import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
-/// Repairs what lost messages, unknown outcomes and restarts leave behind, and keeps the locks of
-/// transactions that may yet commit. Thread-safe.
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -14,6 +12,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
+/// Repairs what lost messages, unknown outcomes and restarts leave behind, and keeps the locks of
+/// transactions that may yet commit. Thread-safe.
 final class LockSweeper {
   /// A write can arrive late and bring a withdrawn claim back, so sweeps go on for a while after
   /// the last.

@@ -7,12 +7,12 @@ import io.massifdb.kvapi.Timestamp;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-/// This node's claims in the lock queues, from their entry to their removal. Thread-safe.
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 
+/// This node's claims in the lock queues, from their entry to their removal. Thread-safe.
 final class Tickets {
   private final NodeId self;
   private final Gateways gateways;

@@ -77,7 +77,10 @@ public final class ColumnChanges {
         SchemaChange.of(RowConstants.widened(changed, catalog.with(changed), context));
     change = withValues(change, table, column, context);
     DomainType domain = column.type().domain();
-    if (!column.nullable() || (domain != null && domain.notNull())) {
+    // With a constant for all rows, the table need not stay locked for a scan.
+    boolean hasConstant =
+        change.catalog().table(table.id()).orElseThrow().column(column.id()).missing() != null;
+    if (!hasConstant && (!column.nullable() || (domain != null && domain.notNull()))) {
       change = change.with(notNullCheck(changed, column));
     }
     for (TableConstraint constraint : definition.constraints()) {

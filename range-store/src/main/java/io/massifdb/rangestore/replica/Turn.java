@@ -87,9 +87,9 @@ final class Turn {
       int index,
       @Nullable TransactionId newerWriter,
       boolean onlyWaits) {
-    /** Takes no lock, but waits for a transaction that may remove the row. */
+    /** Takes no lock, but waits for a transaction that may change the row. */
     LockWish onlyWaiting() {
-      return new LockWish(key, LockStrength.KEY_SHARED, waitPolicy, index, newerWriter, true);
+      return new LockWish(key, LockStrength.SHARED, waitPolicy, index, newerWriter, true);
     }
   }
 

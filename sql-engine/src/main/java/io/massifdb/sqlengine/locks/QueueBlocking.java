@@ -4,7 +4,6 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockReport;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
-/// Finds who is in the way of a session that waits in the queue of a lock.
 import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.transaction.AdvisoryKeys;
 import io.massifdb.sqlfrontend.system.activity.LockTarget;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
+/// Finds who is in the way of a session that waits in the queue of a lock.
 final class QueueBlocking {
   private QueueBlocking() {}
 

@@ -3,10 +3,10 @@ package io.massifdb.sqlengine.notification;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
-/// The notifications that wait until a session's client may be told. A client that stays in a
-/// transaction is not told, so the oldest give way before they fill the heap. Thread-safe.
 import org.jspecify.annotations.Nullable;
 
+/// The notifications that wait until a session's client may be told. A client that stays in a
+/// transaction is not told, so the oldest give way before they fill the heap. Thread-safe.
 final class Inbox {
   private static final long BYTES_MAX = 64L << 20;
   private static final int OVERHEAD_BYTES = 100;

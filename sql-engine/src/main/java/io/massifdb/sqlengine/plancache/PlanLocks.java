@@ -4,9 +4,6 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
-/// The locks that a query or DML statement takes, with the target of a change first.
-///
-/// @param withPartitionLists the same, and the lists of partitions that the plan relies on
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
@@ -20,6 +17,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
+/// The locks that a query or DML statement takes, with the target of a change first.
+///
+/// @param withPartitionLists the same, and the lists of partitions that the plan relies on
 public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitionLists) {
   /// @param lookedUp the tables that the planner asked for, which may be more than the plan uses
   static PlanLocks of(

@@ -4,7 +4,6 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.ChangedTables;
-/// Decides whether a statement with CONCURRENTLY can leave the users of its tables alone.
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.partition.PartitionUpkeep;
@@ -12,6 +11,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.function.BiPredicate;
 
+/// Decides whether a statement with CONCURRENTLY can leave the users of its tables alone.
 final class ConcurrentChanges {
   private ConcurrentChanges() {}
 

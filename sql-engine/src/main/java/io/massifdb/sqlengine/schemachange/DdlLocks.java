@@ -15,9 +15,6 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
-/// Collects the locks of one DDL statement from what it names, changes and looks up.
-///
-/// Objects that no other transaction can know take none: new and temporary ones.
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
@@ -37,6 +34,9 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
+/// Collects the locks of one DDL statement from what it names, changes and looks up.
+///
+/// Objects that no other transaction can know take none: new and temporary ones.
 final class DdlLocks {
   private static final LockName ROLES = LockName.name(0, "");
 

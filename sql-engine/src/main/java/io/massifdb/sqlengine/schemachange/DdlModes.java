@@ -3,13 +3,13 @@ package io.massifdb.sqlengine.schemachange;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
-/// Which tables a DDL statement names, and in which mode PostgreSQL locks them.
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
+/// Which tables a DDL statement names, and in which mode PostgreSQL locks them.
 final class DdlModes {
   private DdlModes() {}
 

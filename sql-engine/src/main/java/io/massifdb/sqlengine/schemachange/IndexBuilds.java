@@ -13,13 +13,13 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+
 /// Decides where a statement's new indexes are built: in its transaction, or by jobs after it.
 ///
 /// @param inside the tables whose indexes the transaction fills itself
 /// @param empty those of them that have no rows
 /// @param large the tables whose job would keep writers away for long
-import java.util.TreeSet;
-
 record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
   private static final int SMALL_ROWS = 1_000;
 

@@ -12,16 +12,16 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
 import java.util.Map;
-/// Decides whether a transaction may begin to use an object under its own catalog, although the
-/// node has a newer one.
-///
-/// @param settled for a table, the version below which an index job no longer waits for its users
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
+/// Decides whether a transaction may begin to use an object under its own catalog, although the
+/// node has a newer one.
+///
+/// @param settled for a table, the version below which an index job no longer waits for its users
 record CatalogGap(CatalogSnapshot used, CatalogSnapshot newest, LongUnaryOperator settled) {
   boolean permits(LockRequest lock) {
     long id = lock.name().id();

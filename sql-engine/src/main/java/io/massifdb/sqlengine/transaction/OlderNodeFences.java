@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-/// Repeats a transaction's table locks as the fences that nodes before format version 9 heed.
 import java.util.TreeSet;
 
+/// Repeats a transaction's table locks as the fences that nodes before format version 9 heed.
 final class OlderNodeFences {
   private final CatalogStore store;
   private final SessionTransaction transaction;

@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
-/// Repeats a session's advisory locks as the locks on keys that nodes before format version 9 heed.
-/// Each number has a transaction of its own, which keeps the strongest mode until all are released.
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
@@ -18,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
+/// Repeats a session's advisory locks as the locks on keys that nodes before format version 9 heed.
+/// Each number has a transaction of its own, which keeps the strongest mode until all are released.
 final class OlderNodeKeyLocks {
   private final SessionTransaction session;
   private final TransactionCoordinator coordinator;

@@ -5,13 +5,13 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.session.SessionContext;
-/// A session as its locks see it.
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
+/// A session as its locks see it.
 public final class SessionLockClient implements LockClient {
   private final SessionTransaction transaction;
   private Runnable cancelled = () -> {};

@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.ddl.lock.LockMode;
-/// A session's advisory locks. Each scope and each mode counts by itself, as in PostgreSQL.
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+/// A session's advisory locks. Each scope and each mode counts by itself, as in PostgreSQL.
 public final class SessionLocks implements AdvisoryLocks {
   private final SessionTransaction transaction;
   private final LockOwner owner;

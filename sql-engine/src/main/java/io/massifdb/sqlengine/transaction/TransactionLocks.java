@@ -2,8 +2,6 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.lease.CatalogLease;
-/// Takes the locks of a session's statements, and makes sure that each statement runs under a
-/// catalog that fits what it has locked. Confined to the session's thread.
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lock.LockOwner;
@@ -18,6 +16,8 @@ import io.massifdb.txnlayer.IsolationLevel;
 import java.util.List;
 import java.util.function.Predicate;
 
+/// Takes the locks of a session's statements, and makes sure that each statement runs under a
+/// catalog that fits what it has locked. Confined to the session's thread.
 public final class TransactionLocks {
   private final CatalogStore store;
   private final SessionTransaction transaction;
@@ -155,10 +155,16 @@ public final class TransactionLocks {
     return Timestamp.min(lease.expiry(), Timestamp.min(fences.deadline(), owner.limit()));
   }
 
-  /// A transaction that has written nothing must also learn that its locks went to others.
   void beforeCommit() {
     if (owner.hasQueuedLocks()) {
+      // A transaction that has written nothing must also learn that its locks went to others.
       var _ = usableLease();
+    }
+    if ((owner.hasQueuedLocks() || owner.limit().isBefore(Timestamp.MAX))
+        && transaction.hasWritten()
+        && !transaction.schema().isChanged()) {
+      // The commit then lies above the snapshots of the statements that wait for its locks.
+      transaction.open().catchUp();
     }
   }
 
