@@ -126,6 +126,11 @@ class ConcurrentlyTest {
       Supplier<String> attach = s.b.start("ALTER TABLE d ATTACH PARTITION d1 FOR VALUES IN (1)");
       s.a.run("COMMIT");
       assertThat(attach.get()).isEqualTo("ok");
+      s.a.run("BEGIN ISOLATION LEVEL REPEATABLE READ", "TABLE d");
+      detach = s.b.start("ALTER TABLE d DETACH PARTITION d1 CONCURRENTLY");
+      s.a.run("INSERT INTO d VALUES (1), (2)", "COMMIT");
+      assertThat(detach.get()).isEqualTo("ok");
+      assertThat(s.c.rows("TABLE d1")).hasSize(2);
     });
   }
 }

@@ -233,4 +233,27 @@ class TableLocksTest {
       assertThat(reader.get()).isEqualTo("ok");
     });
   }
+
+  @Test
+  void lockTableLooksUpNamesAndPrivilegesAgainAfterItsWait() {
+    s.play(() -> {
+      s.a.run(
+          "CREATE ROLE eve",
+          "CREATE TABLE n ()",
+          "GRANT ALL ON t, n TO eve",
+          BEGIN,
+          "ALTER TABLE t RENAME TO o",
+          "ALTER TABLE n RENAME TO t");
+      s.b.run("SET ROLE eve", BEGIN);
+      Supplier<String> lock = s.b.start("LOCK t");
+      s.a.run("COMMIT");
+      assertThat(lock.get()).isEqualTo("ok");
+      s.c.run("SET lock_timeout = 300", "TABLE o");
+      assertThat(s.c.outcome("TABLE t")).startsWith("55P03");
+      s.a.run(BEGIN, "LOCK o", "REVOKE ALL ON o FROM eve");
+      lock = s.b.start("LOCK o");
+      s.a.run("COMMIT");
+      assertThat(lock.get()).startsWith("42501");
+    });
+  }
 }

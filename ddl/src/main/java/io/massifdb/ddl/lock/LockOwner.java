@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -180,6 +181,13 @@ public final class LockOwner implements AutoCloseable {
         .toList();
   }
 
+  public Set<LockName> namesBefore(int mark) {
+    return holder.ofTransaction.keySet().stream()
+        .limit(mark)
+        .map(LockRequest::name)
+        .collect(Collectors.toSet());
+  }
+
   public void releaseTo(int mark) {
     if (mark == 0 && !hasQueuedLocks()) {
       if (mark() > 0) {
@@ -190,7 +198,7 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  /// Releases locks of the transaction out of order, after which no mark is valid.
+  /// Releases locks of the transaction out of order, after which no later mark is valid.
   public void release(List<LockRequest> requests) {
     giveBack(remove(holder.ofTransaction, requests), Timestamp.ZERO);
   }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Who holds one lock and who waits for it, in the order in which they are served.
+/// The holders and waiters of one lock, in the order in which they are served.
 ///
 /// Every change grants what can be granted, and may be applied twice: its first answer can be lost.
 record LockQueue(List<Claim> claims) {

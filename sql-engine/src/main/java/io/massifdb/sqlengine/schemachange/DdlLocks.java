@@ -71,7 +71,7 @@ final class DdlLocks {
     return this;
   }
 
-  /// Whoever drops a partition locks its parent first, as the parent's users do.
+  /// DROP of a partition locks its parent first, as the parent's users do.
   private void addNamed(Relation relation) {
     if (statement instanceof Statement.Drop drop
         && drop.kind() == Statement.ObjectKind.TABLE

@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.schemachange;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -73,6 +75,10 @@ final class DdlModes {
       case Statement.Alter it when isRelation(it.kind()) -> List.of(it.name());
       case Statement.Drop it when isRelation(it.kind()) -> it.names();
       case Statement.Truncate it -> it.tables();
+      case Statement.Reindex it
+          when it.scope() == Statement.Reindex.Scope.TABLE
+              || it.scope() == Statement.Reindex.Scope.INDEX ->
+          List.of(requireNonNull(it.name()));
       case Statement.RefreshMaterializedView it -> List.of(it.name());
       case Statement.DefineTrigger(TriggerChange.Create it) -> List.of(it.table());
       case Statement.DefineTrigger(TriggerChange.Rename it) -> List.of(it.table());

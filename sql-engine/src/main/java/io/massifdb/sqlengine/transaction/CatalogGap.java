@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -11,10 +12,12 @@ import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
@@ -22,7 +25,12 @@ import java.util.stream.Stream;
 /// node has a newer one.
 ///
 /// @param settled for a table, the version below which an index job no longer waits for its users
-record CatalogGap(CatalogSnapshot used, CatalogSnapshot newest, LongUnaryOperator settled) {
+/// @param wasInUse whether the transaction had a lock on the table before this statement
+record CatalogGap(
+    CatalogSnapshot used,
+    CatalogSnapshot newest,
+    LongUnaryOperator settled,
+    LongPredicate wasInUse) {
   boolean permits(LockRequest lock) {
     long id = lock.name().id();
     if (!lock.name().hasFastPath()
@@ -38,13 +46,29 @@ record CatalogGap(CatalogSnapshot used, CatalogSnapshot newest, LongUnaryOperato
             || (writesAlike(old, table) && indexGap(old, table) <= (isAwaited ? 1 : 0)));
   }
 
-  private static boolean readsAlike(TableDescriptor old, TableDescriptor table) {
+  /// Under a lock on the parent only DETACH CONCURRENTLY can do this, and it waits for the
+  /// transaction.
+  private boolean isBeingDetached(TableDescriptor old, TableDescriptor table) {
+    return old.isPartition()
+        && !table.isPartition()
+        && wasInUse.test(old.partitioning().parentId());
+  }
+
+  private boolean routesAlike(TableDescriptor old, TableDescriptor table) {
+    List<Partitioning.Partition> before = old.partitioning().partitions();
+    List<Partitioning.Partition> now = table.partitioning().partitions();
+    return (old.partitioning().parentId() == table.partitioning().parentId()
+            || isBeingDetached(old, table))
+        && (before.equals(now) || (wasInUse.test(old.id()) && Set.copyOf(before).containsAll(now)));
+  }
+
+  private boolean readsAlike(TableDescriptor old, TableDescriptor table) {
     return ChangedTables.hasSameRows(old, table)
         && old.name().equals(table.name())
         && old.schemaId() == table.schemaId()
         && Objects.equals(old.viewSql(), table.viewSql())
         && old.properties().security().equals(table.properties().security())
-        && old.partitioning().routesAs(table.partitioning());
+        && routesAlike(old, table);
   }
 
   /// Writers keep a constraint whether it is validated or not.
@@ -55,7 +79,9 @@ record CatalogGap(CatalogSnapshot used, CatalogSnapshot newest, LongUnaryOperato
             .equals(Set.copyOf(Each.map(table.checks(), CheckConstraint::expressionSql)))
         && Each.all(old.indexes(), it -> isMaintainedAlike(it, table.findIndex(it.id()).orElse(it)))
         && foreignKeys(used, old).equals(foreignKeys(newest, table))
-        && Objects.equals(PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table));
+        && (isBeingDetached(old, table)
+            || Objects.equals(
+                PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table)));
   }
 
   private static boolean isMaintainedAlike(IndexDescriptor old, IndexDescriptor index) {

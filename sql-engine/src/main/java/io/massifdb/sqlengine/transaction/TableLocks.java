@@ -9,6 +9,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -21,6 +22,7 @@ import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -28,21 +30,27 @@ import org.apache.calcite.sql.SqlIdentifier;
 public record TableLocks(
     SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
   void take(Statement.LockTable lock) {
-    boolean locked = false;
-    while (!locked) {
+    LockOwner owner = transaction.locks().owner();
+    int mark = owner.mark();
+    while (true) {
       List<LockRequest> requests =
           lock.tables().stream().flatMap(name -> requests(name, lock).stream()).toList();
-      locked = transaction.locks().admit(requests, !lock.nowait());
-      transaction.shown().uses(requests);
+      // After a wait a name may mean another table.
+      Set<LockRequest> wanted = Set.copyOf(requests);
+      owner.release(Each.filter(owner.since(mark), it -> !wanted.contains(it)));
+      if (transaction.locks().admit(requests, !lock.nowait())) {
+        transaction.shown().uses(requests);
+        transaction.seen(); // a silent new attempt would go on without the locks
+        return;
+      }
     }
-    transaction.seen(); // a silent new attempt would go on without the locks
   }
 
   private List<LockRequest> requests(SqlIdentifier name, Statement.LockTable lock) {
     LockMode mode = mode(lock.mode());
     // Authorizer saw the grants of the past, and a strong lock holds up the sessions of today.
     boolean checkAll = mode.isStrong() && transaction.readsPast();
-    // This query finds the tables below views. Authorizer has checked the named relation.
+    // This query finds the tables below views. The privileges are checked again after each wait.
     String query =
         "SELECT 1 FROM "
             + name.names.stream().map(Names::quoted).collect(Collectors.joining("."))
@@ -60,6 +68,7 @@ public record TableLocks(
             it -> checkAll || !(it instanceof Access.OnRelation on) || on.owner() != null));
     TableDescriptor relation = transaction.catalog().table(named).orElse(null);
     if (relation != null && !relation.isView()) {
+      Authorizer.checkLock(session.user().rights(), lock, relation);
       // The query also reads the tables that policies name.
       return Each.map(
           PartitionTree.subtree(transaction.catalog(), relation),

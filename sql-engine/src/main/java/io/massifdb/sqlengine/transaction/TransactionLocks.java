@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.ddl.store.CatalogStore;
@@ -95,7 +96,12 @@ public final class TransactionLocks {
       if (mayMove && transaction.schema().movesFreely() && transaction.schema().tryToMove()) {
         return false;
       }
-      CatalogGap gap = new CatalogGap(lease.snapshot(), newest, store.locks()::settledVersion);
+      CatalogGap gap =
+          new CatalogGap(
+              lease.snapshot(),
+              newest,
+              store.locks()::settledVersion,
+              id -> owner.namesBefore(mark).contains(LockName.object(id)));
       for (LockRequest lock : owner.since(mark)) {
         if (!gap.permits(lock)) {
           throw new StaleCatalogException(
