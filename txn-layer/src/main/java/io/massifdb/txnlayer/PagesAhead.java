@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.EarlyPages.Early;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +30,9 @@ final class PagesAhead {
   private long fullRows;
   private @Nullable Key fullUntil;
 
-  PagesAhead(Gateway gateway) {
+  PagesAhead(Gateway gateway, Scheduler scheduler) {
     this.gateway = gateway;
-    this.pages = new EarlyPages(gateway.scheduler());
+    this.pages = new EarlyPages(scheduler);
   }
 
   @Nullable Early take(Key start, Timestamp snapshot) {
@@ -56,9 +57,14 @@ final class PagesAhead {
       // holds a little less than it may is not cut off just before its end.
       KeyStride length = KeyStride.of(covered);
       stride = length == null ? null : length.shortened();
-      fullRows = rows;
+      // A page can be full of versions that the scan does not see. Empty ones must still grow then.
+      fullRows = Math.max(1, rows);
     }
     fullUntil = full ? covered.end() : null;
+  }
+
+  @Nullable KeyStride stride() {
+    return stride;
   }
 
   /** Starts to read what comes next. */

@@ -84,7 +84,7 @@ final class RangeScanCursor implements ScanCursor {
     this.mover = mover;
     this.spec = spec;
     this.position = spec.seesOwnStatement() ? Integer.MAX_VALUE : state.statementStart;
-    this.ahead = new PagesAhead(state.gateway);
+    this.ahead = new PagesAhead(state.gateway, state.gateway.scheduler());
     this.rangesAhead = new RangesAhead(state.gateway);
     this.rest = spec.spans();
     this.rowsLeft = spec.rowLimit();
