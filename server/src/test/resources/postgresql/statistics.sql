@@ -54,7 +54,7 @@ SELECT pg_stat_statements_reset();
 UPDATE bare SET a = -7 WHERE a IN (3, 4);
 UPDATE bare SET a = 8 WHERE a IN (0, 1);
 SELECT calls, rows, toplevel FROM pg_stat_statements WHERE query LIKE '%UPDATE bare SET a = $_ WHERE a IN ($_, $_)';
-SELECT pg_blocking_pids(pg_backend_pid());
+SELECT pg_blocking_pids(pg_backend_pid()), pg_isolation_test_session_is_blocked(pg_backend_pid(), '{1}');
 -- section: what monitoring tools ask
 SELECT pg_wal_lsn_diff('1/a', pg_lsn('0/2')), pg_lsn('0a/ffffffff')::text, pg_lsn('0/2') - '0/5';
 SELECT pg_last_wal_receive_lsn()::text, pg_last_wal_replay_lsn()::text, pg_last_xact_replay_timestamp();

@@ -222,9 +222,10 @@ class WrittenTablesTest {
       connection.setAutoCommit(false);
       run(statement, "SELECT pg_advisory_xact_lock(42)");
       assertThat(rows(otherStatement, attempt)).containsExactly("f");
-      assertThatThrownBy(() -> run(statement, "SELECT pg_advisory_lock(42)"))
-          .hasMessageContaining("weaker or shorter");
+      run(statement, "SELECT pg_advisory_lock(42)");
       connection.rollback();
+      assertThat(rows(otherStatement, attempt)).containsExactly("f");
+      run(statement, "SELECT pg_advisory_unlock(42)");
       assertThat(rows(otherStatement, attempt)).containsExactly("t");
     }
     try (Connection third = connect();
