@@ -312,7 +312,8 @@ final class ObstacleWait {
 
   private boolean isOfLostGateway(Blocker blocker) {
     NodeId gateway = gatewayOf(blocker);
-    // Nothing notices the loss of an advisory lock, so a pause of a second must not cost it.
+    // An older node does not notice the loss of an advisory lock, so a pause of a second must not
+    // cost it.
     boolean isValidated =
         blocker.intent() != null
             || obstacle.strength() == LockStrength.SPECULATIVE

@@ -214,7 +214,7 @@ class TableRewriteTest {
       int first = primaryIndex(c, "m");
       run(c, "DELETE FROM e WHERE id <= 10", "BEGIN", "REFRESH MATERIALIZED VIEW m");
       assertCount(c, "m", LARGE - 10);
-      assertCount(other, "m", LARGE);
+      assertFails(other, "SET lock_timeout = 100; TABLE m", "55P03");
       run(c, "SAVEPOINT s", "REFRESH MATERIALIZED VIEW m WITH NO DATA", "ROLLBACK TO s", "COMMIT");
       assertThat(byIndex(other, "m_v", "SELECT count(n) FROM m WHERE lower(v) BETWEEN 'a' AND 'z'"))
           .containsExactly("" + (LARGE - 10));
@@ -223,7 +223,9 @@ class TableRewriteTest {
 
       run(c, "UPDATE e SET v = 'v12' WHERE id = 11");
       assertFails(c, "REFRESH MATERIALIZED VIEW m", "23505");
-      run(c, "DELETE FROM e WHERE id = 11", "REFRESH MATERIALIZED VIEW CONCURRENTLY m");
+      run(c, "DELETE FROM e WHERE id = 11", "BEGIN", "REFRESH MATERIALIZED VIEW CONCURRENTLY m");
+      assertCount(other, "m", LARGE - 10);
+      run(c, "COMMIT");
       assertThat(primaryIndex(c, "m")).isEqualTo(second);
       assertCount(other, "m", LARGE - 11);
     }
