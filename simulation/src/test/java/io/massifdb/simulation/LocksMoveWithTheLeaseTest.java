@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,12 @@ import org.junit.jupiter.api.Test;
 class LocksMoveWithTheLeaseTest {
   private static final Duration A_MOMENT = Duration.ofSeconds(2);
 
-  private final ScriptedCluster world = new ScriptedCluster();
+  /**
+   * A move of the oracle skips some seconds, which would end a tiny catalog lease and the holder's
+   * session.
+   */
+  private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
+
   private final SimulatedCluster cluster = world.cluster();
 
   @Test
