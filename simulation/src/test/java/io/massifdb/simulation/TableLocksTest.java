@@ -34,7 +34,7 @@ class TableLocksTest {
           s.b
               .outcome("LOCK " + table + " IN " + mode + " MODE NOWAIT")
               .replace("ok", ".")
-              .replaceAll("55P03.*", "X"));
+              .replaceAll("55P03.*", "#"));
       s.b.run("ROLLBACK");
     }
     s.a.run("ROLLBACK");
@@ -46,14 +46,14 @@ class TableLocksTest {
     s.play(() ->
         assertThat(MODES.stream().map(it -> refusedAfter("LOCK t IN " + it + " MODE", "t")))
             .containsExactly(
-                ".......X",
-                "......XX",
-                "....XXXX",
-                "...XXXXX",
-                "..XX.XXX",
-                "..XXXXXX",
-                ".XXXXXXX",
-                "XXXXXXXX"));
+                ".......#",
+                "......##",
+                "....####",
+                "...#####",
+                "..##.###",
+                "..######",
+                ".#######",
+                "########"));
   }
 
   @Test
@@ -69,25 +69,25 @@ class TableLocksTest {
           "CREATE TABLE e (k int)");
       """
       ........|t|SELECT 't'::regclass
-      .......X|w|TABLE w
-      ......XX|t|SELECT FROM w FOR SHARE
-      ......XX|t|INSERT INTO c VALUES (1)
+      .......#|w|TABLE w
+      ......##|t|SELECT FROM w FOR SHARE
+      ......##|t|INSERT INTO c VALUES (1)
       ........|t|DELETE FROM c
-      ....XXXX|t|WITH u AS (UPDATE w SET v = 2) SELECT
-      ....XXXX|t|MERGE INTO t USING e ON k = id WHEN MATCHED THEN DELETE
-      ...XXXXX|t|ALTER TABLE t VALIDATE CONSTRAINT k
-      ...XXXXX|t|ANALYZE t
-      ..XX.XXX|t|CREATE INDEX ON t (v)
-      ..XXXXXX|t|CREATE TABLE n (p int REFERENCES t)
-      ..XXXXXX|d1|ALTER TABLE d ADD FOREIGN KEY (k) REFERENCES t
-      XXXXXXXX|t|DROP TABLE c
-      XXXXXXXX|c|TRUNCATE t CASCADE
-      XXXXXXXX|t|CREATE POLICY p ON t USING (true)
-      ....XXXX|d1|DELETE FROM d WHERE k = 1
+      ....####|t|WITH u AS (UPDATE w SET v = 2) SELECT
+      ....####|t|MERGE INTO t USING e ON k = id WHEN MATCHED THEN DELETE
+      ...#####|t|ALTER TABLE t VALIDATE CONSTRAINT k
+      ...#####|t|ANALYZE t
+      ..##.###|t|CREATE INDEX ON t (v)
+      ..######|t|CREATE TABLE n (p int REFERENCES t)
+      ..######|d1|ALTER TABLE d ADD FOREIGN KEY (k) REFERENCES t
+      ########|t|DROP TABLE c
+      ########|c|TRUNCATE t CASCADE
+      ########|t|CREATE POLICY p ON t USING (true)
+      ....####|d1|DELETE FROM d WHERE k = 1
       ........|d2|UPDATE d1 SET k = 1
       ........|d2|SELECT FROM d WHERE k = 1
       ........|d1|ALTER TABLE d ATTACH PARTITION e FOR VALUES IN (2)
-      XXXXXXXX|d2|ALTER TABLE d ATTACH PARTITION e FOR VALUES IN (2)
+      ########|d2|ALTER TABLE d ATTACH PARTITION e FOR VALUES IN (2)
       """
           .lines()
           .map(it -> it.split("\\|"))

@@ -584,7 +584,8 @@ final class TransactionState {
    * Notes the read of a row under a lock, which may be lost: the commit validates what it promised.
    */
   void noteLockedRow(Key key, LockStrength lock) {
-    if (lock == LockStrength.KEY_SHARED) {
+    // The commit would not find a new row beneath the write that makes it.
+    if (lock == LockStrength.KEY_SHARED && buffer.visible(key, statementStart) == null) {
       notePresent(key);
     }
     noteRead(KeySpan.of(key), lock != LockStrength.KEY_SHARED);

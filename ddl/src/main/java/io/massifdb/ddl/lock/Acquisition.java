@@ -4,8 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.ddl.lease.NodeLease;
 import io.massifdb.ddl.lease.Waits;
-import io.massifdb.ddl.proto.LockProto.LockAnswer;
-import io.massifdb.ddl.proto.LockProto.LockCall;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
@@ -139,19 +137,14 @@ final class Acquisition {
         .forEach((node, answer) -> {
           List<Claim> claims = requireNonNull(blockers.get(node));
           for (int i = 0; i < claims.size(); i++) {
-            (claims.get(i).isGranted() ? holders : ahead)
-                .addAll(answer.getEntries(i).getOwnersList());
+            (claims.get(i).isGranted() ? holders : ahead).addAll(answer.entries().get(i));
           }
         });
     return wait.report(holders, ahead, givesWay);
   }
 
   private static LockCall identify(LockName name, List<Claim> claims) {
-    return LockCall.newBuilder()
-        .setIdentify(
-            LockCall.Identify.newBuilder()
-                .addAllClaims(Each.map(claims, it -> LockCodec.keyed(name, it))))
-        .build();
+    return new LockCall.Identify(Each.map(claims, it -> new LockCall.Named(name, it)));
   }
 
   private boolean removeDead(LockName name, List<Claim> claims) {

@@ -1,8 +1,6 @@
 package io.massifdb.ddl.lock;
 
 import io.massifdb.ddl.lease.Waits;
-import io.massifdb.ddl.proto.LockProto.LockAnswer;
-import io.massifdb.ddl.proto.LockProto.LockCall;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
@@ -10,19 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Asks the live gateways the same question until each has answered that no owner is in the way.
 final class Drain {
   private final Gateways gateways;
   private final Waits waits;
-  private final LockCall call;
+  private final Function<Duration, LockCall> call;
   private final Set<NodeId> open;
   private List<LockAnswer.Owner> owners = List.of();
   private int clearEntries;
   private boolean silence;
 
   /// What the question is about must be stored before, for nodes that take a lease later.
-  Drain(Gateways gateways, Waits waits, LockCall call) {
+  Drain(Gateways gateways, Waits waits, Function<Duration, LockCall> call) {
     this.gateways = gateways;
     this.waits = waits;
     this.call = call;
@@ -35,12 +34,9 @@ final class Drain {
         new Drain(
             gateways,
             waits,
-            LockCall.newBuilder()
-                .setRaise(
-                    LockCall.Raise.newBuilder()
-                        .addAllClaims(
-                            Each.map(tickets, it -> LockCodec.keyed(it.name(), it.claim))))
-                .build());
+            patience ->
+                new LockCall.Raise(
+                    Each.map(tickets, it -> new LockCall.Named(it.name(), it.claim)), patience));
     tickets.forEach(it -> it.barred.addAll(drain.open));
     return drain;
   }
@@ -51,19 +47,18 @@ final class Drain {
       waits.pause();
       open.retainAll(gateways.live());
     }
-    LockCall patient = call.toBuilder().setPatienceMillis((int) patience.toMillis()).build();
+    LockCall patient = call.apply(patience);
     Map<NodeId, LockAnswer> answers = gateways.ask(open, _ -> patient, cancelled);
     silence = answers.size() < open.size();
     clearEntries = silence ? 0 : Integer.MAX_VALUE;
     owners = new ArrayList<>();
     answers.forEach((node, answer) -> {
-      int clear =
-          (int) answer.getEntriesList().stream().takeWhile(it -> it.getOwnersCount() == 0).count();
-      if (clear == answer.getEntriesCount()) {
+      int clear = (int) answer.entries().stream().takeWhile(List::isEmpty).count();
+      if (clear == answer.entries().size()) {
         open.remove(node);
       } else {
         clearEntries = Math.min(clearEntries, clear);
-        owners.addAll(answer.getEntries(clear).getOwnersList());
+        owners.addAll(answer.entries().get(clear));
       }
     });
     return open.isEmpty();

@@ -1,16 +1,13 @@
 package io.massifdb.ddl.lock;
 
-import com.google.protobuf.ByteString;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.Waits;
-import io.massifdb.ddl.proto.LockProto.LockAnswer;
-import io.massifdb.ddl.proto.LockProto.LockCall;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
-import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,8 +18,6 @@ import java.util.function.Function;
 
 /// Calls the nodes that hold a catalog lease, this one included. Thread-safe.
 final class Gateways {
-  /// The first byte of a call. Messages about the catalog share the channel and begin otherwise.
-  static final byte MARK = 4;
 
   private static final long LIVENESS_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -83,7 +78,7 @@ final class Gateways {
     sent.forEach((node, reply) -> {
       if (services.waits().await(reply, Waits.CALL, cancelled)
           && !reply.isCompletedExceptionally()) {
-        answers.put(node, LockCodec.parse(LockAnswer.parser(), reply.join(), 0));
+        answers.put(node, LockCodec.answer(reply.join()));
       }
     });
     return answers;
@@ -91,39 +86,26 @@ final class Gateways {
 
   /// A node that misses this takes its weak locks through the queue until its next sweep.
   void lift(List<Ticket> tickets) {
-    Map<NodeId, LockCall.Lift.Builder> lifts = new TreeMap<>();
+    Map<NodeId, List<LockCall.Named>> lifts = new TreeMap<>();
     for (Ticket ticket : tickets) {
       ticket.barred.forEach(node ->
           lifts
-              .computeIfAbsent(node, _ -> LockCall.Lift.newBuilder())
-              .addClaims(LockCodec.keyed(ticket.name(), ticket.claim)));
+              .computeIfAbsent(node, _ -> new ArrayList<>())
+              .add(new LockCall.Named(ticket.name(), ticket.claim)));
     }
     lifts.forEach((node, lift) -> {
-      LockCall call =
-          LockCall.newBuilder()
-              .setLift(lift.setCatalogVersion(services.catalog().version()))
-              .build();
+      LockCall call = new LockCall.Lift(lift, services.catalog().version());
       var _ = node.equals(services.self()) ? local.apply(call) : send(node, call);
     });
   }
 
   /// A node that misses this finds the grant when it next reads the queue.
   void tellGranted(NodeId node, LockName name, byte[] queue) {
-    var _ =
-        send(
-            node,
-            LockCall.newBuilder()
-                .setGranted(
-                    LockCall.Granted.newBuilder()
-                        .setKey(ByteString.copyFrom(name.key().bytes()))
-                        .setQueue(ByteString.copyFrom(queue)))
-                .build());
+    var _ = send(node, new LockCall.Granted(name, queue));
   }
 
   private CompletableFuture<byte[]> send(NodeId node, LockCall call) {
-    byte[] body = call.toByteArray();
-    return services
-        .peers()
-        .ask(node, ByteBuffer.allocate(1 + body.length).put(MARK).put(body).array(), Waits.CALL);
+
+    return services.peers().ask(node, LockCodec.encode(call), Waits.CALL);
   }
 }

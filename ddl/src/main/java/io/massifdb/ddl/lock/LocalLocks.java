@@ -1,6 +1,5 @@
 package io.massifdb.ddl.lock;
 
-import io.massifdb.ddl.proto.LockProto.LockCall;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import java.util.LinkedHashMap;
@@ -140,10 +139,9 @@ final class LocalLocks {
   List<Holder> olderUsers(LockCall.Older asked) {
     return get(() -> {
       List<Holder> users =
-          holders(
-              it -> !owns(it, new NodeId(asked.getNode()), asked.getOwner()) && isOlder(it, asked));
+          holders(it -> !owns(it, asked.node(), asked.owner()) && isOlder(it, asked));
       if (users.isEmpty()) {
-        settled.merge(asked.getTable(), asked.getCatalogVersion(), Math::max);
+        settled.merge(asked.table(), asked.catalogVersion(), Math::max);
       }
       return users;
     });
@@ -152,14 +150,14 @@ final class LocalLocks {
   private static boolean isOlder(Holder holder, LockCall.Older asked) {
     Holder.Pin pin = holder.pin;
     return (pin != null
-            && pin.databaseId() == asked.getDatabase()
-            && pin.catalogVersion() < asked.getCatalogVersion()
+            && pin.databaseId() == asked.database()
+            && pin.catalogVersion() < asked.catalogVersion()
             && !pin.lease().hasEnded())
         || holder.hasWeak(
-            LockName.object(asked.getTable()),
+            LockName.object(asked.table()),
             it ->
-                it.catalogVersion() < asked.getCatalogVersion()
-                    && (asked.getReaders() || it.request().mode() == LockMode.ROW_EXCLUSIVE));
+                it.catalogVersion() < asked.catalogVersion()
+                    && (asked.readers() || it.request().mode() == LockMode.ROW_EXCLUSIVE));
   }
 
   long settledVersion(long tableId) {

@@ -1,8 +1,5 @@
 package io.massifdb.ddl.lock;
 
-import io.massifdb.ddl.proto.LockProto.KeyedClaim;
-import io.massifdb.ddl.proto.LockProto.LockAnswer;
-import io.massifdb.ddl.proto.LockProto.LockCall;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.TransactionId;
 import java.time.Duration;
@@ -14,50 +11,29 @@ import java.util.function.Supplier;
 record LockCalls(LockManager manager) {
   LockAnswer answer(LockCall call) {
     List<List<Holder>> entries =
-        switch (call.getCallCase()) {
-          case RAISE -> {
-            List<KeyedClaim> claims = call.getRaise().getClaimsList();
-            claims.forEach(it ->
-                manager.local.raise(LockCodec.name(it.getKey()), LockCodec.claim(it.getClaim())));
+        switch (call) {
+          case LockCall.Raise(var claims, var patience) -> {
+            claims.forEach(it -> manager.local.raise(it.name(), it.claim()));
             yield patiently(
-                call,
-                () ->
-                    Each.map(
-                        claims,
-                        it ->
-                            manager.local.inTheWay(
-                                LockCodec.name(it.getKey()), LockCodec.claim(it.getClaim()))));
+                patience,
+                () -> Each.map(claims, it -> manager.local.inTheWay(it.name(), it.claim())));
           }
-          case OLDER -> {
-            var _ = manager.services.catalog().atLeast(call.getOlder().getCatalogVersion());
-            yield patiently(call, () -> List.of(manager.local.olderUsers(call.getOlder())));
+          case LockCall.Older older -> {
+            var _ = manager.services.catalog().atLeast(older.catalogVersion());
+            yield patiently(older.patience(), () -> List.of(manager.local.olderUsers(older)));
           }
-          case IDENTIFY ->
-              Each.map(
-                  call.getIdentify().getClaimsList(),
-                  it -> ownerOf(LockCodec.claim(it.getClaim())));
-          case LIFT -> {
-            var _ = manager.services.catalog().atLeast(call.getLift().getCatalogVersion());
-            call.getLift()
-                .getClaimsList()
-                .forEach(it ->
-                    manager.local.lift(
-                        LockCodec.name(it.getKey()), LockCodec.claim(it.getClaim()).id()));
+          case LockCall.Identify(var claims) -> Each.map(claims, it -> ownerOf(it.claim()));
+          case LockCall.Lift(var claims, long version) -> {
+            var _ = manager.services.catalog().atLeast(version);
+            claims.forEach(it -> manager.local.lift(it.name(), it.claim().id()));
             yield List.of();
           }
-          case GRANTED -> {
-            manager.tickets.granted(
-                LockCodec.name(call.getGranted().getKey()),
-                call.getGranted().getQueue().toByteArray());
+          case LockCall.Granted(var name, var queue) -> {
+            manager.tickets.granted(name, queue);
             yield List.of();
           }
-          case CALL_NOT_SET -> throw new IllegalArgumentException("unknown call about locks");
         };
-    LockAnswer.Builder answer = LockAnswer.newBuilder();
-    entries.forEach(it ->
-        answer.addEntries(
-            LockAnswer.Entry.newBuilder().addAllOwners(Each.map(it, LockCalls::owner))));
-    return answer.build();
+    return new LockAnswer(Each.map(entries, it -> Each.map(it, LockCalls::owner)));
   }
 
   private List<Holder> ownerOf(Claim claim) {
@@ -70,15 +46,11 @@ record LockCalls(LockManager manager) {
 
   private static LockAnswer.Owner owner(Holder holder) {
     TransactionId identity = holder.identity();
-    return LockAnswer.Owner.newBuilder()
-        .setNumber(holder.number)
-        .setIdentity(identity == null ? 0 : identity.begin().value())
-        .build();
+    return new LockAnswer.Owner(holder.number, identity == null ? 0 : identity.begin().value());
   }
 
-  private List<List<Holder>> patiently(LockCall call, Supplier<List<List<Holder>>> look) {
-    long deadline =
-        manager.services.nanos() + Duration.ofMillis(call.getPatienceMillis()).toNanos();
+  private List<List<Holder>> patiently(Duration patience, Supplier<List<List<Holder>>> look) {
+    long deadline = manager.services.nanos() + patience.toNanos();
     while (true) {
       CompletableFuture<Void> released = manager.local.nextRelease();
       List<List<Holder>> found = look.get();

@@ -3,16 +3,23 @@ package io.massifdb.ddl.lock;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
+import io.massifdb.ddl.proto.LockProto;
 import io.massifdb.ddl.proto.LockProto.KeyedClaim;
 import io.massifdb.ddl.proto.LockProto.StoredClaim;
 import io.massifdb.ddl.proto.LockProto.StoredQueue;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Claims and queues as the messages of `lock.proto`.
+/// Queues and calls as the messages of `lock.proto`.
 final class LockCodec {
+  /// The first byte of a call. Messages about the catalog share the channel and begin otherwise.
+  static final byte MARK = 4;
+
   private LockCodec() {}
 
   /// Null for an empty queue, whose key is removed.
@@ -34,14 +41,104 @@ final class LockCodec {
             Each.map(parse(StoredQueue.parser(), bytes, 0).getClaimsList(), LockCodec::claim));
   }
 
-  static KeyedClaim keyed(LockName name, Claim claim) {
-    return KeyedClaim.newBuilder()
-        .setKey(ByteString.copyFrom(name.key().bytes()))
-        .setClaim(stored(claim))
-        .build();
+  static byte[] encode(LockCall call) {
+    LockProto.LockCall.Builder out = LockProto.LockCall.newBuilder();
+    switch (call) {
+      case LockCall.Raise it ->
+          out.setRaise(LockProto.LockCall.Raise.newBuilder().addAllClaims(keyed(it.claims())))
+              .setPatienceMillis((int) it.patience().toMillis());
+      case LockCall.Lift it ->
+          out.setLift(
+              LockProto.LockCall.Lift.newBuilder()
+                  .addAllClaims(keyed(it.claims()))
+                  .setCatalogVersion(it.catalogVersion()));
+      case LockCall.Granted it ->
+          out.setGranted(
+              LockProto.LockCall.Granted.newBuilder()
+                  .setKey(key(it.name()))
+                  .setQueue(ByteString.copyFrom(it.queue())));
+      case LockCall.Identify it ->
+          out.setIdentify(
+              LockProto.LockCall.Identify.newBuilder().addAllClaims(keyed(it.claims())));
+      case LockCall.Older it ->
+          out.setOlder(
+                  LockProto.LockCall.Older.newBuilder()
+                      .setTable(it.table())
+                      .setCatalogVersion(it.catalogVersion())
+                      .setReaders(it.readers())
+                      .setDatabase(it.database())
+                      .setNode(it.node().value())
+                      .setOwner(it.owner()))
+              .setPatienceMillis((int) it.patience().toMillis());
+    }
+    byte[] body = out.build().toByteArray();
+    return ByteBuffer.allocate(1 + body.length).put(MARK).put(body).array();
   }
 
-  static LockName name(ByteString key) {
+  static LockCall call(byte[] message) {
+    LockProto.LockCall in = parse(LockProto.LockCall.parser(), message, 1);
+    Duration patience = Duration.ofMillis(in.getPatienceMillis());
+    LockProto.LockCall.Older older = in.getOlder();
+    return switch (in.getCallCase()) {
+      case RAISE -> new LockCall.Raise(named(in.getRaise().getClaimsList()), patience);
+      case LIFT ->
+          new LockCall.Lift(named(in.getLift().getClaimsList()), in.getLift().getCatalogVersion());
+      case GRANTED ->
+          new LockCall.Granted(
+              name(in.getGranted().getKey()), in.getGranted().getQueue().toByteArray());
+      case IDENTIFY -> new LockCall.Identify(named(in.getIdentify().getClaimsList()));
+      case OLDER ->
+          new LockCall.Older(
+              older.getTable(),
+              older.getCatalogVersion(),
+              older.getReaders(),
+              older.getDatabase(),
+              new NodeId(older.getNode()),
+              older.getOwner(),
+              patience);
+      case CALL_NOT_SET -> throw new IllegalArgumentException("unknown call about locks");
+    };
+  }
+
+  static byte[] encode(LockAnswer answer) {
+    LockProto.LockAnswer.Builder out = LockProto.LockAnswer.newBuilder();
+    for (List<LockAnswer.Owner> owners : answer.entries()) {
+      LockProto.LockAnswer.Entry.Builder entry = LockProto.LockAnswer.Entry.newBuilder();
+      owners.forEach(it ->
+          entry.addOwners(
+              LockProto.LockAnswer.Owner.newBuilder()
+                  .setNumber(it.number())
+                  .setIdentity(it.identity())));
+      out.addEntries(entry);
+    }
+    return out.build().toByteArray();
+  }
+
+  static LockAnswer answer(byte[] message) {
+    return new LockAnswer(
+        Each.map(
+            parse(LockProto.LockAnswer.parser(), message, 0).getEntriesList(),
+            entry ->
+                Each.map(
+                    entry.getOwnersList(),
+                    it -> new LockAnswer.Owner(it.getNumber(), it.getIdentity()))));
+  }
+
+  private static List<KeyedClaim> keyed(List<LockCall.Named> claims) {
+    return Each.map(
+        claims,
+        it -> KeyedClaim.newBuilder().setKey(key(it.name())).setClaim(stored(it.claim())).build());
+  }
+
+  private static List<LockCall.Named> named(List<KeyedClaim> claims) {
+    return Each.map(claims, it -> new LockCall.Named(name(it.getKey()), claim(it.getClaim())));
+  }
+
+  private static ByteString key(LockName name) {
+    return ByteString.copyFrom(name.key().bytes());
+  }
+
+  private static LockName name(ByteString key) {
     return LockName.of(new Key(key.toByteArray()));
   }
 
@@ -56,7 +153,7 @@ final class LockCodec {
         .build();
   }
 
-  static Claim claim(StoredClaim stored) {
+  private static Claim claim(StoredClaim stored) {
     return new Claim(
         new Claim.Id(stored.getIncarnation(), stored.getNumber()),
         new NodeId(stored.getNode()),
@@ -65,7 +162,7 @@ final class LockCodec {
         Claim.State.valueOf(stored.getState()));
   }
 
-  static <T> T parse(Parser<T> parser, byte[] bytes, int offset) {
+  private static <T> T parse(Parser<T> parser, byte[] bytes, int offset) {
     try {
       return parser.parseFrom(bytes, offset, bytes.length - offset);
     } catch (InvalidProtocolBufferException e) {

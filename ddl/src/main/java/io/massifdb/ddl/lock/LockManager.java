@@ -2,8 +2,6 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.ddl.lease.NodeLease;
 import io.massifdb.ddl.lease.Waits;
-import io.massifdb.ddl.proto.LockProto.LockAnswer;
-import io.massifdb.ddl.proto.LockProto.LockCall;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -179,12 +177,12 @@ public final class LockManager implements AutoCloseable {
   // ---- calls of other gateways
 
   public static boolean isCall(byte[] message) {
-    return message.length > 0 && message[0] == Gateways.MARK;
+    return message.length > 0 && message[0] == LockCodec.MARK;
   }
 
   /// Blocks.
   public byte[] serve(byte[] message) {
-    return answer(LockCodec.parse(LockCall.parser(), message, 1)).toByteArray();
+    return LockCodec.encode(answer(LockCodec.call(message)));
   }
 
   private LockAnswer answer(LockCall call) {

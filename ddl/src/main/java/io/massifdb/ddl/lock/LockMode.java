@@ -5,14 +5,14 @@ import java.util.List;
 /// PostgreSQL's eight lock modes, from the weakest. Their names are stored and sent.
 
 public enum LockMode {
-  ACCESS_SHARE("AccessShareLock", ".......X"),
-  ROW_SHARE("RowShareLock", "......XX"),
-  ROW_EXCLUSIVE("RowExclusiveLock", "....XXXX"),
-  SHARE_UPDATE_EXCLUSIVE("ShareUpdateExclusiveLock", "...XXXXX"),
-  SHARE("ShareLock", "..XX.XXX"),
-  SHARE_ROW_EXCLUSIVE("ShareRowExclusiveLock", "..XXXXXX"),
-  EXCLUSIVE("ExclusiveLock", ".XXXXXXX"),
-  ACCESS_EXCLUSIVE("AccessExclusiveLock", "XXXXXXXX");
+  ACCESS_SHARE("AccessShareLock", ".......#"),
+  ROW_SHARE("RowShareLock", "......##"),
+  ROW_EXCLUSIVE("RowExclusiveLock", "....####"),
+  SHARE_UPDATE_EXCLUSIVE("ShareUpdateExclusiveLock", "...#####"),
+  SHARE("ShareLock", "..##.###"),
+  SHARE_ROW_EXCLUSIVE("ShareRowExclusiveLock", "..######"),
+  EXCLUSIVE("ExclusiveLock", ".#######"),
+  ACCESS_EXCLUSIVE("AccessExclusiveLock", "########");
 
   static final List<LockMode> ALL = List.of(values());
 
@@ -31,7 +31,7 @@ public enum LockMode {
 
   @SuppressWarnings("EnumOrdinal") // The table above has a column for each mode.
   public boolean conflictsWith(LockMode other) {
-    return conflicts.charAt(other.ordinal()) == 'X';
+    return conflicts.charAt(other.ordinal()) == '#';
   }
 
   /// The modes of queries and DML, no two of which conflict.

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.NodeLease;
-import io.massifdb.ddl.proto.LockProto.LockCall;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -264,17 +263,20 @@ public final class LockOwner implements AutoCloseable {
   ///   nowhere
   public void awaitOlderUsers(long tableId, boolean readers, long databaseId) {
     LockServices services = manager.services;
-    LockCall.Older.Builder older =
-        LockCall.Older.newBuilder()
-            .setTable(tableId)
-            .setCatalogVersion(services.catalog().version())
-            .setReaders(readers)
-            .setDatabase(databaseId)
-            .setNode(services.self().value())
-            .setOwner(holder.number);
+    long version = services.catalog().version();
     Drain drain =
         new Drain(
-            manager.gateways, services.waits(), LockCall.newBuilder().setOlder(older).build());
+            manager.gateways,
+            services.waits(),
+            patience ->
+                new LockCall.Older(
+                    tableId,
+                    version,
+                    readers,
+                    databaseId,
+                    services.self(),
+                    holder.number,
+                    patience));
     if (drain.ask(Duration.ZERO, holder.client::checkCancelled)) {
       return;
     }

@@ -1,6 +1,5 @@
 package io.massifdb.ddl.lock;
 
-import io.massifdb.ddl.proto.LockProto.LockAnswer;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -85,7 +84,7 @@ final class LockWait implements AutoCloseable {
   }
 
   void show(List<LockAnswer.Owner> users) {
-    olderUsers = Each.map(users, LockAnswer.Owner::getNumber);
+    olderUsers = Each.map(users, LockAnswer.Owner::number);
   }
 
   /// @param givesWay whether this owner should give up rather than another
@@ -122,11 +121,11 @@ final class LockWait implements AutoCloseable {
       TransactionId through,
       List<LockAnswer.Owner> owners,
       List<WaitsForSink.Edge> edges) {
-    List<LockAnswer.Owner> known = Each.filter(owners, it -> it.getIdentity() != 0);
+    List<LockAnswer.Owner> known = Each.filter(owners, it -> it.identity() != 0);
     if (!known.isEmpty()) {
       edges.add(new WaitsForSink.Edge(from, through));
     }
-    known.forEach(it -> edges.add(new WaitsForSink.Edge(through, vertex(it.getIdentity()))));
+    known.forEach(it -> edges.add(new WaitsForSink.Edge(through, vertex(it.identity()))));
   }
 
   private static TransactionId vertex(long value) {

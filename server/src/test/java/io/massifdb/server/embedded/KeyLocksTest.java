@@ -206,4 +206,19 @@ class KeyLocksTest {
       return rows.getInt(1);
     }
   }
+
+  @Test
+  void aKeyLockOnAnOwnNewRowDoesNotFailTheCommit() throws SQLException {
+    try (Connection one = CLUSTER.connect(0)) {
+      run(
+          one,
+          "BEGIN ISOLATION LEVEL READ COMMITTED",
+          "INSERT INTO parent VALUES (77)",
+          "SELECT * FROM parent FOR KEY SHARE",
+          "TABLE child",
+          "COMMIT");
+      assertThat(TestCluster.rows(one, "SELECT id FROM parent WHERE id = 77"))
+          .containsExactly("77");
+    }
+  }
 }
