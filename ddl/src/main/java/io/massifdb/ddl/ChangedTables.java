@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.type.TypeUses;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,6 +64,6 @@ public final class ChangedTables {
   /** Whether the two versions have their rows in the same place and form. */
   public static boolean hasSameRows(TableDescriptor old, TableDescriptor table) {
     return old.primary().id() == table.primary().id()
-        && old.publicColumns().equals(table.publicColumns());
+        && TypeUses.areAlike(old.publicColumns(), table.publicColumns());
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.execution;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.execution.write.PartitionAccess;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.execution.write.RowIdSource;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param system for whom they are computed; asked only when a plan reads one of them
 /// @param profile collects what the nodes do; null = nobody asks
 /// @param order which nodes of the plan work row by row
+/// @param partitions locks those that the rows turn out to need
 public record ExecutionContext(
     DataAccess data,
     EvaluationContext evaluation,
@@ -35,7 +37,8 @@ public record ExecutionContext(
     Supplier<SystemContext> system,
     @Nullable PlanProfile profile,
     ReferenceEvents references,
-    EvaluationOrder order) {
+    EvaluationOrder order,
+    PartitionAccess partitions) {
 
   /// For a plan that runs in batches throughout.
   public ExecutionContext(
@@ -58,7 +61,8 @@ public record ExecutionContext(
         system,
         profile,
         references,
-        EvaluationOrder.BATCHES);
+        EvaluationOrder.BATCHES,
+        PartitionAccess.LOCKED);
   }
 
   public boolean isRowByRow(PhysicalPlan node) {
@@ -93,16 +97,46 @@ public record ExecutionContext(
 
   public ExecutionContext withData(DataAccess other) {
     return new ExecutionContext(
-        other, evaluation, memory, spill, rowIds, systemTables, system, profile, references, order);
+        other,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        references,
+        order,
+        partitions);
   }
 
   public ExecutionContext withReferences(ReferenceEvents other) {
     return new ExecutionContext(
-        data, evaluation, memory, spill, rowIds, systemTables, system, profile, other, order);
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        other,
+        order,
+        partitions);
   }
 
   public ExecutionContext withProfile(@Nullable PlanProfile other) {
     return new ExecutionContext(
-        data, evaluation, memory, spill, rowIds, systemTables, system, other, references, order);
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        other,
+        references,
+        order,
+        partitions);
   }
 }

@@ -141,7 +141,8 @@ public final class OperatorFactory {
             session.system(),
             session.profile(),
             session.references(),
-            session.order());
+            session.order(),
+            session.partitions());
     this.changed = new ChangedRows(context);
   }
 

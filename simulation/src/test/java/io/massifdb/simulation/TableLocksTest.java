@@ -85,6 +85,11 @@ class TableLocksTest {
       ########|t|CREATE POLICY p ON t USING (true)
       ....####|d1|DELETE FROM d WHERE k = 1
       ........|d2|UPDATE d1 SET k = 1
+      ........|d2|INSERT INTO d VALUES (1)
+      ....####|d2|INSERT INTO d SELECT id FROM t
+      ........|d2|UPDATE d SET k = 1 WHERE k = 1
+      ........|d2|PREPARE one AS DELETE FROM d WHERE k = $1; EXECUTE one(1)
+      ....####|d2|EXECUTE one(5)
       ........|d2|SELECT FROM d WHERE k = 1
       ........|d1|ALTER TABLE d ATTACH PARTITION e FOR VALUES IN (2)
       ########|d2|ALTER TABLE d ATTACH PARTITION e FOR VALUES IN (2)

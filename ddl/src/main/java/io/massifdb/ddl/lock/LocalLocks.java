@@ -1,6 +1,5 @@
 package io.massifdb.ddl.lock;
 
-import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,11 +43,6 @@ final class LocalLocks {
     } finally {
       mutex.unlock();
     }
-  }
-
-  boolean hasBarrier(List<LockRequest> requests) {
-    return get(
-        () -> !barriers.isEmpty() && Each.any(requests, it -> barriers.containsKey(it.name())));
   }
 
   /// An owner passes a barrier that waits for it anyway, but not with NOWAIT, as in PostgreSQL.

@@ -16,7 +16,8 @@ public record LockName(Kind kind, long scope, long id) {
   public enum Kind {
     /// A table, a view or another object of the catalog.
     OBJECT(1),
-    /// The list of a table's partitions, on which a transaction with one snapshot relies.
+    /// The list of a table's partitions, on which a transaction with one snapshot relies. Of a
+    /// leaf: its place in its table, on which new references to its rows rely.
     PARTITIONS(2),
     /// An object's descriptor, which one transaction changes at a time.
     DEFINITION(3),

@@ -163,11 +163,6 @@ public final class LockOwner implements AutoCloseable {
     return new Hold(request, lease.node(), lease.snapshot().version(), ticket);
   }
 
-  /// Whether somebody has or wants one of these locks in a strong mode.
-  public boolean isContended(List<LockRequest> requests) {
-    return local.hasBarrier(requests);
-  }
-
   /// A position for [#releaseTo].
   public int mark() {
     return holder.ofTransaction.size();

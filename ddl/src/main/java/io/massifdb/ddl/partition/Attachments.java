@@ -189,6 +189,14 @@ final class Attachments {
       TableDescriptor parent, AlterAction.DetachPartition action, DdlContext context) {
     requirePartitioned(parent);
     TableDescriptor table = context.table(action.name());
+    if (action.finalizes() && !table.isPartition()) {
+      // A script sends this after a cancelled DETACH CONCURRENTLY, which leaves no step pending
+      // here.
+      return SchemaChange.nothing(
+          context.catalog(),
+          "00000",
+          "table \"" + table.name() + "\" is not attached, so there is nothing to finalize");
+    }
     if (table.partitioning().parentId() != parent.id()) {
       throw new SqlException(
           SqlState.UNDEFINED_TABLE,

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.type.TypeUses;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -160,7 +161,7 @@ public final class CatalogDraft {
         && (change.after() == null
             || (change.before() instanceof TableDescriptor old
                 && change.after() instanceof TableDescriptor table
-                && !old.visibleColumns().equals(table.visibleColumns())));
+                && !TypeUses.areAlike(old.visibleColumns(), table.visibleColumns())));
   }
 
   private Optional<StaleCatalogException> conflictWith(

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -13,6 +14,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -22,6 +24,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where a type is used: columns, arrays and domains hold its definition. */
@@ -190,5 +194,52 @@ public final class TypeUses {
         SqlState.FEATURE_NOT_SUPPORTED,
         "cannot alter type \"%s\" because column \"%s.%s\" uses it"
             .formatted(type.name(), table.name(), column.name()));
+  }
+
+  /** The enums of which a table's columns or a type hold a copy. */
+  public static Stream<EnumType> enumsIn(@Nullable Descriptor holder) {
+    return switch (holder) {
+      case TableDescriptor table -> table.columns().stream().flatMap(it -> enums(it.type()));
+      case TypeDescriptor type -> enums(type.type());
+      case null, default -> Stream.empty();
+    };
+  }
+
+  private static Stream<EnumType> enums(SqlType type) {
+    if (type.domain() == null && type.isArray()) {
+      return enums(type.elementWithDomain());
+    }
+    return switch (type.user()) {
+      case EnumType labels -> Stream.of(labels);
+      case DomainType domain -> enums(domain.base());
+      case RangeDefinition range -> enums(range.subtype());
+      case RowType row -> row.fields().stream().flatMap(it -> enums(it.type()));
+      case null, default -> Stream.empty();
+    };
+  }
+
+  /** Whether the columns are the same, apart from labels that were added to their enums. */
+  public static boolean areAlike(List<ColumnDescriptor> old, List<ColumnDescriptor> now) {
+    return old.equals(now)
+        || (old.size() == now.size()
+            && IntStream.range(0, old.size())
+                .allMatch(i ->
+                    old.get(i)
+                        .withType(extended(old.get(i).type(), now.get(i).type()))
+                        .equals(now.get(i))));
+  }
+
+  private static SqlType extended(SqlType old, SqlType now) {
+    SqlType type = old;
+    for (EnumType labels : enums(now).toList()) {
+      if (enums(old)
+          .anyMatch(it ->
+              it.oid() == labels.oid()
+                  && it.name().equals(labels.name())
+                  && labels.labels().containsAll(it.labels()))) {
+        type = replaced(type, SqlType.enumeration(labels), SqlType.enumeration(labels));
+      }
+    }
+    return type;
   }
 }

@@ -1,16 +1,13 @@
 package io.massifdb.execution.write;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.eval.Evaluator;
-import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Refuses to change a published partition whose rows a subscriber could not find.
 record LeafIdentities(PhysicalPlan.PartitionedWrite plan, EvaluationContext context) {
@@ -26,7 +23,7 @@ record LeafIdentities(PhysicalPlan.PartitionedWrite plan, EvaluationContext cont
     }
     for (PhysicalPlan.Append read : reads) {
       List<Integer> unpruned = new ArrayList<>();
-      read.choice().addTo(unpruned, this::knownValue);
+      read.choice().addTo(unpruned, KnownValues.of(context));
       for (int input : unpruned) {
         read.inputs().get(input).tables().forEach(it -> require(it.tableId()));
       }
@@ -57,16 +54,5 @@ record LeafIdentities(PhysicalPlan.PartitionedWrite plan, EvaluationContext cont
     return node instanceof PhysicalPlan.Append read && read.tableName().equals(plan.table().name())
         ? Stream.of(read)
         : node.children().stream().flatMap(this::reads);
-  }
-
-  private Expression.@Nullable Constant knownValue(Expression value) {
-    return ExpressionTree.any(
-            value,
-            it ->
-                it instanceof Expression.Correlation
-                    || (it instanceof Expression.Call call
-                        && (call.function().isStable() || call.function().isGatewayOnly())))
-        ? null
-        : new Expression.Constant(Evaluator.evaluateConstant(value, context), value.type());
   }
 }

@@ -22,6 +22,7 @@ import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.sqlfrontend.bind.CheckKind;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   private final LeafWriters leaves;
   private final ChangedRows changed;
   private final RowRouter router;
+  private final LeafInserts inserts;
   private final LeafIdentities identities;
   private final int width;
   private final Expressions newRow;
@@ -60,6 +62,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
     this.leaves = leaves;
     this.identities = new LeafIdentities(plan, context.evaluation());
     this.changed = changed;
+    this.inserts = new LeafInserts(plan, context);
     this.router = new RowRouter(plan.routing(), context.evaluation());
     this.width = table.columns().size();
     this.newRow =
@@ -117,16 +120,25 @@ public final class PartitionedWriteOperator extends WritingOperator {
   /// Returns what the leaves return, in the order of the given rows.
   private Batch insert(Batch rows) {
     bounds.testChecks(rows);
-    int[] targets = router.targets(rows);
-    BatchBuilder ordered = new BatchBuilder(insertInto(targets[rows.row(0)]).types());
+    int[] targets = route(rows);
+    BatchBuilder ordered =
+        new BatchBuilder(requireNonNull(plan.targets().get(targets[rows.row(0)]).insert()).types());
     if (plan.firesRowTriggers()) {
       RowRouter.forEachRun(
-          rows, targets, (run, leaf) -> append(leaves.run(insertInto(leaf), run), ordered));
+          rows, targets, (run, leaf) -> append(leaves.run(inserts.open(leaf, run), run), ordered));
       return ordered.take();
     }
     Map<Integer, Batch> written = new HashMap<>();
-    RowRouter.groups(rows, row -> targets[row])
-        .forEach((leaf, some) -> written.put(leaf, leaves.run(insertInto(leaf), some)));
+    Map<Integer, Insert> plans = new HashMap<>();
+    // The leaves go in the order of their first rows, in which PostgreSQL locks them.
+    RowRouter.groups(rows, row -> targets[row]).values().stream()
+        .sorted(Comparator.comparingInt(some -> some.row(0)))
+        .forEach(some -> {
+          int leaf = targets[some.row(0)];
+          Insert insert = inserts.open(leaf, some);
+          plans.put(leaf, insert);
+          written.put(leaf, leaves.run(insert, some));
+        });
     if (written.size() == 1) {
       return written.values().iterator().next();
     }
@@ -134,18 +146,24 @@ public final class PartitionedWriteOperator extends WritingOperator {
     int[] taken = new int[given.length];
     for (int i = 0; i < rows.size(); i++) {
       int leaf = targets[rows.row(i)];
-      if (leaves.hasReturned(insertInto(leaf), given[leaf]++)) {
+      if (leaves.hasReturned(requireNonNull(plans.get(leaf)), given[leaf]++)) {
         ordered.append(requireNonNull(written.get(leaf)).columns(), taken[leaf]++);
       }
     }
     return ordered.take();
   }
 
-  private Insert insertInto(int leaf) {
-    if (plan.statement() instanceof Insert) {
-      identities.requireOfLeaf(leaf);
+  /// The rows before one that no partition takes have their waits and errors first.
+  private int[] route(Batch rows) {
+    try {
+      return router.targets(rows);
+    } catch (SqlException e) {
+      if (rows.size() > 1 && e.state().equals(SqlState.CHECK_VIOLATION)) {
+        var _ = insert(rows.part(0, rows.size() / 2));
+        var _ = insert(rows.part(rows.size() / 2, rows.size()));
+      }
+      throw e;
     }
-    return requireNonNull(plan.targets().get(leaf).insert());
   }
 
   /// @param oldRow where the old table row starts

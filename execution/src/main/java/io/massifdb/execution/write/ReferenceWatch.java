@@ -163,6 +163,7 @@ final class ReferenceWatch {
   }
 
   private void check(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
+    ReferencedPartitions.keep(table, check, rows, unchanged, context);
     for (int i = 0; check.matchFull() && i < rows.size(); i++) {
       int nulls = nulls(check, rows, i);
       if (nulls > 0 && nulls < check.columns().size() && !unchanged.test(i)) {

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// An enumerated type as values need to know it. A value is the *place* of its label, a number that
@@ -112,15 +113,23 @@ public record EnumType(int oid, int arrayOid, String name, List<Label> labels) i
     return found.place();
   }
 
-  /// The label of a place. One that is not known was added after the catalog that this type is of,
-  /// by a transaction that the reader's snapshot sees already: trying again helps.
-  String label(long place) {
+  public Optional<String> findLabel(long place) {
     for (Label label : labels) {
       if (label.place() == place) {
-        return label.name();
+        return Optional.of(label.name());
       }
     }
-    throw new SqlException(
-        SqlState.SERIALIZATION_FAILURE, "a value of enum " + name + " is newer than its type");
+    return Optional.empty();
+  }
+
+  /// The label of a place. One that is not known was added after the catalog that this type is of.
+  String label(long place) {
+    Optional<String> label = findLabel(place);
+    if (label.isEmpty() && NewerLabels.CURRENT.isBound()) {
+      label = NewerLabels.CURRENT.get().find(oid, place);
+    }
+    return label.orElseThrow(() ->
+        new SqlException(
+            SqlState.SERIALIZATION_FAILURE, "a value of enum " + name + " is newer than its type"));
   }
 }

@@ -40,12 +40,19 @@ public final class PartitionedKey {
 
   /// Where the entry would lie. If no partition takes it, in an index that has no entries.
   public Key keyOf(List<? extends @Nullable Object> values) {
+    return leafOf(values).layout.get().keyOf(values);
+  }
+
+  /// The table of that index.
+  public long tableOf(List<? extends @Nullable Object> values) {
+    return leafOf(values).table.id();
+  }
+
+  private PartitionedKey leafOf(List<? extends @Nullable Object> values) {
     int partition =
         table.isPartitioned()
             ? PartitionScheme.of(table).route(places.stream().map(values::get).toArray())
             : PartitionScheme.NONE;
-    return partition == PartitionScheme.NONE
-        ? layout.get().keyOf(values)
-        : partitions.get(partition).keyOf(values);
+    return partition == PartitionScheme.NONE ? this : partitions.get(partition).leafOf(values);
   }
 }

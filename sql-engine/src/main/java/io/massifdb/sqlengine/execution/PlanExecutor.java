@@ -8,10 +8,12 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.execution.write.PartitionAccess;
 import io.massifdb.execution.write.PostponedWrites;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
@@ -22,6 +24,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.Pruning;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.authorization.PolicyInputs;
@@ -43,11 +46,13 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,8 +125,7 @@ public final class PlanExecutor {
   }
 
   public RowSpool spool(List<SqlType> types) {
-    return new RowSpool(
-        types, context(EvaluationOrder.BATCHES, evaluation(List.of()), null, false));
+    return new RowSpool(types, context(null, evaluation(List.of()), null, false));
   }
 
   public BulkLoads bulk() {
@@ -130,6 +134,10 @@ public final class PlanExecutor {
 
   public EvaluationContext evaluation(List<@Nullable Object> parameters) {
     return new SessionEvaluation(session, services, transaction, resources, parameters);
+  }
+
+  public Supplier<Pruning.Values> pruning(List<? extends @Nullable Object> parameters) {
+    return () -> KnownValues.of(evaluation(new ArrayList<>(parameters)));
   }
 
   public MemoryBudget memoryBudget() {
@@ -197,7 +205,7 @@ public final class PlanExecutor {
       return Executor.execute(insert, beginInsert(insert, plan, evaluation, guards));
     }
     beginStatement(plan);
-    return Executor.execute(plan.plan(), context(plan.order(), evaluation, null, guards));
+    return Executor.execute(plan.plan(), context(plan, evaluation, null, guards));
   }
 
   /**
@@ -216,7 +224,7 @@ public final class PlanExecutor {
     } else {
       transaction.locks().require(plan);
     }
-    return Executor.execute(plan.plan(), context(plan.order(), evaluation, null, false), rows);
+    return Executor.execute(plan.plan(), context(plan, evaluation, null, false), rows);
   }
 
   /** Opens an INSERT whose writes and checks are only recorded. */
@@ -226,8 +234,7 @@ public final class PlanExecutor {
     requireWritable(plan);
     session.statement().runs(plan.plan());
     transaction.locks().require(plan);
-    return Executor.execute(
-        plan.plan(), context(plan.order(), evaluation, null, false).withData(writes));
+    return Executor.execute(plan.plan(), context(plan, evaluation, null, false).withData(writes));
   }
 
   /** Runs a statement. One that others follow does not leave its checks to the commit. */
@@ -243,7 +250,7 @@ public final class PlanExecutor {
   /** Begins a statement that keeps a constraint. */
   ExecutionContext beginGuarding(PlannedStatement plan, List<@Nullable Object> parameters) {
     beginStatement(plan);
-    return context(plan.order(), evaluation(parameters), null, true);
+    return context(plan, evaluation(parameters), null, true);
   }
 
   /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
@@ -252,7 +259,7 @@ public final class PlanExecutor {
       return beginInsert(insert, plan, evaluation(List.of()), false);
     }
     beginStatement(plan);
-    return context(plan.order(), evaluation(List.of()), null, false);
+    return context(plan, evaluation(List.of()), null, false);
   }
 
   /** Ingested rows appear only at the end, too late for a function that looks for them. */
@@ -267,7 +274,7 @@ public final class PlanExecutor {
       boolean guards) {
     boolean ingests = mayIngest(insert, plan);
     beginStatement(plan);
-    ExecutionContext context = context(plan.order(), evaluation, null, guards);
+    ExecutionContext context = context(plan, evaluation, null, guards);
     return ingests
         ? context.withData(bulk.load(insert, context.data(), context.memory(), evaluation))
         : context;
@@ -275,7 +282,7 @@ public final class PlanExecutor {
 
   public Transaction beginStatement(PlannedStatement plan) {
     transaction.schema().noteUse(plan.tables());
-    triggers.statementBegins(plan.locks().tables());
+    triggers.statementBegins(plan.locks().all());
     transaction.locks().require(plan);
     Transaction open = transaction.open();
     open.beginStatement();
@@ -284,7 +291,7 @@ public final class PlanExecutor {
   }
 
   private ExecutionContext context(
-      EvaluationOrder order,
+      @Nullable PlannedStatement plan,
       EvaluationContext evaluation,
       @Nullable PlanProfile profile,
       boolean guards) {
@@ -309,7 +316,8 @@ public final class PlanExecutor {
         resources::systemContext,
         profile,
         new ReferenceEvents(triggers),
-        order);
+        plan == null ? EvaluationOrder.BATCHES : plan.order(),
+        plan == null ? PartitionAccess.LOCKED : plans.partitionsOf(plan));
   }
 
   /**
@@ -343,7 +351,7 @@ public final class PlanExecutor {
   /** The one value of a query that reads no table, computed within the running statement. */
   public @Nullable Object compute(PlannedStatement plan, List<@Nullable Object> parameters) {
     try (ResultCursor cursor =
-        Executor.execute(plan.plan(), context(plan.order(), evaluation(parameters), null, false))) {
+        Executor.execute(plan.plan(), context(plan, evaluation(parameters), null, false))) {
       return Objects.requireNonNull(cursor.next()).get(0, 0);
     }
   }
@@ -369,8 +377,7 @@ public final class PlanExecutor {
     requireRights(plan);
     requireWritable(plan);
     Transaction open = beginStatement(plan);
-    ExecutionContext context =
-        context(plan.order(), evaluation(arguments.values()), profile, false);
+    ExecutionContext context = context(plan, evaluation(arguments.values()), profile, false);
     open.observe(profile::add);
     try {
       try (ResultCursor cursor =

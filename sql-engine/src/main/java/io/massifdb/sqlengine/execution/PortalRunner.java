@@ -58,7 +58,11 @@ public final class PortalRunner {
   public void run(Portal portal, ParsedStatement parsed, int maxRows) {
     executor.statement().executes(parsed.sql());
     opener.begin(parsed);
-    runPlanned(portal, executor.plans().of(portal.statement(), parsed), maxRows, false);
+    runPlanned(
+        portal,
+        executor.plans().of(portal.statement(), parsed, executor.pruning(portal.parameters())),
+        maxRows,
+        false);
   }
 
   /** Runs a plan of a simple query to its end, and describes its rows. */

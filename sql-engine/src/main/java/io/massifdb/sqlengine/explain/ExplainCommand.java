@@ -1,6 +1,9 @@
 package io.massifdb.sqlengine.explain;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.session.SqlServices;
@@ -45,7 +48,7 @@ public final class ExplainCommand {
       Arguments arguments,
       boolean describeRows) {
     Explainer explainer = new Explainer(services, executor, explain);
-    transaction.ensure();
+
     ParsedStatement inner =
         new ParsedStatement(
             explain.statement(),
@@ -53,6 +56,33 @@ public final class ExplainCommand {
             parsed.offset(),
             parsed.parameterCount(),
             List.of());
+    write(explainer, explain, inner, arguments, describeRows);
+  }
+
+  /** EXPLAIN EXECUTE. */
+  public void run(Statement.Explain explain, Portal portal, boolean describeRows) {
+    ParsedStatement inner = portal.statement().parsed();
+    if (inner == null || inner.asOf() != null) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "this prepared statement cannot be explained");
+    }
+    Statement.Explain resolved =
+        new Statement.Explain(inner.statement(), explain.analyze(), explain.options());
+    write(
+        new Explainer(services, executor, resolved),
+        explain,
+        inner,
+        Arguments.of(portal),
+        describeRows);
+  }
+
+  private void write(
+      Explainer explainer,
+      Statement.Explain explain,
+      ParsedStatement inner,
+      Arguments arguments,
+      boolean describeRows) {
+    transaction.ensure();
     List<String> lines = explainer.explain(inner, arguments, this::commitIfAlone);
     rows.describe(List.of(Explainer.column(explain)), describeRows);
     lines.forEach(rows::row);

@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.plancache;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -8,6 +10,7 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.Pruning;
 import io.massifdb.sqlfrontend.bind.Access;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,17 +18,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The locks that a query or DML statement takes, with the target of a change first.
-///
-/// @param withPartitionLists the same, and the lists of partitions that the plan relies on
-public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitionLists) {
+public final class PlanLocks {
+  private final List<LockRequest> all;
+  private final List<LockRequest> lists;
+  private final @Nullable LeafLocks leaves;
+  private final @Nullable PlanSource source;
+  private final List<LockRequest> tables;
+  private final List<LockRequest> withPartitionLists;
+
+  private PlanLocks(
+      List<LockRequest> all,
+      List<LockRequest> lists,
+      @Nullable LeafLocks leaves,
+      @Nullable PlanSource source,
+      List<LockRequest> tables) {
+    this.all = all;
+    this.lists = lists;
+    this.leaves = leaves;
+    this.source = source;
+    this.tables = tables;
+    this.withPartitionLists = Stream.concat(tables.stream(), lists.stream()).toList();
+  }
+
   /// @param lookedUp the tables that the planner asked for, which may be more than the plan uses
   static PlanLocks of(
       PhysicalPlan plan, List<Access> accesses, Set<Long> lookedUp, CatalogSnapshot catalog) {
     Map<Long, LockMode> modes = new LinkedHashMap<>();
     Set<Long> reached = new HashSet<>();
+    Set<Long> named = new HashSet<>();
     BiConsumer<Long, LockMode> add =
         (id, mode) ->
             catalog.table(id).stream()
@@ -33,7 +59,10 @@ public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitio
                 .filter(it -> it.id() == id || it.isPartitioned() || reached.contains(it.id()))
                 .forEach(it -> modes.merge(it.id(), mode, LockMode::with));
     if (lookedUp.size() > 1) {
-      addReached(plan, lookedUp, reached);
+      scanned(plan).forEach(reached::add);
+      if (!plan.isReadOnly() && writes(plan).anyMatch(PlanLocks::inserts)) {
+        reached.addAll(lookedUp);
+      }
     }
     List<PhysicalPlan.Mutation> writes = plan.isReadOnly() ? List.of() : writes(plan).toList();
     for (Access access : accesses) {
@@ -45,6 +74,7 @@ public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitio
       }
     }
     writes.forEach(it -> add.accept(it.table().tableId(), LockMode.ROW_EXCLUSIVE));
+    writes.forEach(it -> named.add(it.table().tableId()));
     // FOR UPDATE takes the privilege to update.
     accesses.stream()
         .filter(Access.OnRelation.class::isInstance)
@@ -54,43 +84,109 @@ public record PlanLocks(List<LockRequest> tables, List<LockRequest> withPartitio
                 it.relationId(),
                 it.privilege().equals("select") ? LockMode.ACCESS_SHARE : LockMode.ROW_SHARE))
         .distinct()
-        .forEach(it -> add.accept(it.getKey(), it.getValue()));
+        .forEach(it -> {
+          add.accept(it.getKey(), it.getValue());
+          named.add(it.getKey());
+        });
     reached.addAll(lookedUp);
     writes.stream()
         .flatMap(it -> parents(it, catalog))
         .distinct()
         .filter(lookedUp::contains)
-        .forEach(it -> add.accept(it, LockMode.ROW_SHARE));
+        .forEach(id -> {
+          add.accept(id, LockMode.ROW_SHARE);
+          PartitionTree.subtree(catalog, catalog.table(id).orElseThrow())
+              .forEach(it -> named.add(it.id()));
+        });
     List<LockRequest> tables =
         modes.entrySet().stream()
             .map(it -> LockName.object(it.getKey()).in(it.getValue()))
             .toList();
-    Stream<LockRequest> lists =
+    List<LockRequest> lists =
         modes.keySet().stream()
             .filter(id -> catalog.table(id).orElseThrow().isPartitioned())
-            .map(id -> LockName.partitions(id).in(LockMode.ACCESS_SHARE));
-    return new PlanLocks(tables, Stream.concat(tables.stream(), lists).toList());
+            .map(id -> LockName.partitions(id).in(LockMode.ACCESS_SHARE))
+            .toList();
+    return new PlanLocks(
+        tables, lists, lists.isEmpty() ? null : LeafLocks.of(plan, tables, named), null, tables);
+  }
+
+  /// Those that are taken before the statement runs.
+  public List<LockRequest> tables() {
+    return tables;
+  }
+
+  /// The same, and the lists of partitions that the plan relies on.
+  public List<LockRequest> withPartitionLists() {
+    return withPartitionLists;
+  }
+
+  /// Those on all tables that any run of the plan may use.
+  public List<LockRequest> all() {
+    return all;
+  }
+
+  /// Null unless leaves are left to [LatePartitionLocks].
+  @Nullable PlanSource source() {
+    return source;
   }
 
   boolean hasPartitions() {
-    return withPartitionLists.size() > tables.size();
+    return leaves != null;
   }
 
-  /// Finds the tables that the planner has not pruned.
-  private static void addReached(PhysicalPlan plan, Set<Long> lookedUp, Set<Long> reached) {
-    switch (plan) {
-      case PhysicalPlan.IndexScan it -> reached.add(it.index().tableId());
-      case PhysicalPlan.PointGet it -> reached.add(it.index().tableId());
-      case PhysicalPlan.KeyLookup it -> reached.add(it.index().tableId());
-      case PhysicalPlan.InvertedScan it -> reached.add(it.table().index().tableId());
-      case PhysicalPlan.LookupJoin it -> reached.add(it.entries().index().tableId());
-      case PhysicalPlan.Insert _ -> reached.addAll(lookedUp);
-      case PhysicalPlan.PartitionedWrite it
-          when it.moves() || it.statement() instanceof PhysicalPlan.Insert ->
-          reached.addAll(lookedUp);
-      default -> {}
+  /// Without the leaves that only routed rows can reach.
+  PlanLocks routingLate(PlanSource from) {
+    return new PlanLocks(all, lists, leaves, from, requireNonNull(leaves).toRead(_ -> null));
+  }
+
+  /// Without the leaves that these values prune.
+  PlanLocks pruned(Supplier<Pruning.Values> values) {
+    return leaves == null || source == null || leaves.reads().isEmpty()
+        ? this
+        : new PlanLocks(all, lists, leaves, source, leaves.toRead(values.get()));
+  }
+
+  /// For a plan that is only prepared.
+  PlanLocks withoutLeaves() {
+    return leaves == null ? this : new PlanLocks(all, lists, leaves, source, leaves.fixed());
+  }
+
+  /// The tables that the planner has not pruned.
+  static Stream<Long> scanned(PhysicalPlan plan) {
+    Stream.Builder<Long> found = Stream.builder();
+    addScanned(plan, found);
+    return found.build();
+  }
+
+  private static void addScanned(PhysicalPlan plan, Consumer<Long> found) {
+    ownTable(plan).forEach(found);
+    for (PhysicalPlan child : plan.children()) {
+      addScanned(child, found);
     }
-    plan.children().forEach(it -> addReached(it, lookedUp, reached));
+  }
+
+  static Stream<Long> ownTable(PhysicalPlan plan) {
+    return switch (plan) {
+      case PhysicalPlan.IndexScan it -> Stream.of(it.index().tableId());
+      case PhysicalPlan.PointGet it -> Stream.of(it.index().tableId());
+      case PhysicalPlan.KeyLookup it -> Stream.of(it.index().tableId());
+      case PhysicalPlan.InvertedScan it -> Stream.of(it.table().index().tableId());
+      case PhysicalPlan.LookupJoin it -> Stream.of(it.entries().index().tableId());
+      default -> Stream.empty();
+    };
+  }
+
+  private static boolean inserts(PhysicalPlan.Mutation write) {
+    return write instanceof PhysicalPlan.Insert
+        || (write instanceof PhysicalPlan.PartitionedWrite it
+            && (it.moves() || inserts(it.statement())));
+  }
+
+  static Stream<PhysicalPlan.PartitionedWrite> routedWrites(PhysicalPlan plan) {
+    return writes(plan)
+        .filter(PhysicalPlan.PartitionedWrite.class::isInstance)
+        .map(PhysicalPlan.PartitionedWrite.class::cast);
   }
 
   private static Stream<PhysicalPlan.Mutation> writes(PhysicalPlan plan) {

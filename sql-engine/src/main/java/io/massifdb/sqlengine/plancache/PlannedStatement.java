@@ -59,12 +59,12 @@ public record PlannedStatement(
     if (catalogVersion == catalog.version()) {
       return this;
     }
-    return dependencies.holdIn(catalog) ? with(catalog.version(), order) : null;
+    return dependencies.holdIn(catalog) ? with(catalog.version(), order, locks) : null;
   }
 
   /** See {@link EvaluationOrder#withBatchedWrites}. */
   public PlannedStatement withBatchedWrites() {
-    return with(catalogVersion, order.withBatchedWrites());
+    return with(catalogVersion, order.withBatchedWrites(), locks);
   }
 
   /** Such a statement takes no short way around the operators that write. */
@@ -72,7 +72,11 @@ public record PlannedStatement(
     return plan instanceof PhysicalPlan.Mutation && order.isRowByRow(plan);
   }
 
-  private PlannedStatement with(long version, EvaluationOrder newOrder) {
+  PlannedStatement with(PlanLocks others) {
+    return others.equals(locks) ? this : with(catalogVersion, order, others);
+  }
+
+  private PlannedStatement with(long version, EvaluationOrder newOrder, PlanLocks newLocks) {
     return new PlannedStatement(
         plan,
         columns,
@@ -84,7 +88,7 @@ public record PlannedStatement(
         types,
         declaredTypes,
         tables,
-        locks,
+        newLocks,
         accesses,
         plainReads,
         newOrder);

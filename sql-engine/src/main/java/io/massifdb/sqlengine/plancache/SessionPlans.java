@@ -8,6 +8,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
+import io.massifdb.execution.write.PartitionAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -15,6 +16,7 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.plan.OlderNodes;
+import io.massifdb.planner.plan.Pruning;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
@@ -29,6 +31,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,11 +62,24 @@ public final class SessionPlans {
    * @param given types of parameters; null where the statement is to say which it is
    */
   public PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    return of(parsed, given, UnaryOperator.identity());
+  }
+
+  private PlannedStatement of(
+      ParsedStatement parsed, List<@Nullable SqlType> given, UnaryOperator<PlanLocks> narrowing) {
     return locked(() -> {
       CatalogSnapshot catalog = transaction.catalog();
       PlanCache.Key key = key(parsed.sql(), given);
-      return cached(key, catalog, () -> plan(parsed, catalog, key));
+      PlannedStatement plan = cached(key, catalog, () -> plan(parsed, catalog, key));
+      return plan.with(narrowing.apply(plan.locks()));
     });
+  }
+
+  /**
+   * Tells the types of a statement. The plan must not run, since it has not locked its partitions.
+   */
+  public PlannedStatement toPrepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    return of(parsed, given, PlanLocks::withoutLeaves);
   }
 
   /** Of a statement that runs once: its errors have the positions of the whole text. */
@@ -134,7 +150,13 @@ public final class SessionPlans {
 
   /** Of a prepared statement, whose result must be what it was when it was prepared. */
   public PlannedStatement of(PreparedStatement statement, ParsedStatement parsed) {
-    PlannedStatement plan = of(parsed, statement.given());
+    return of(statement, parsed, () -> _ -> null);
+  }
+
+  /** The same for one run, which locks no partition that its values prune. */
+  public PlannedStatement of(
+      PreparedStatement statement, ParsedStatement parsed, Supplier<Pruning.Values> values) {
+    PlannedStatement plan = of(parsed, statement.given(), it -> it.pruned(values));
     statement.requireSameResult(plan.columns());
     return plan;
   }
@@ -236,15 +258,18 @@ public final class SessionPlans {
     return true;
   }
 
-  /** Null when no text of the shape was planned yet, or its plan will not do now. */
+  /**
+   * Null when no text of the shape was planned yet. The plan has no locks until it is {@link
+   * #admitted}.
+   */
   public @Nullable PlannedStatement ofShape(Fingerprint shape) {
-    PlannedStatement plan = services.plans().ofShape(key(shape), transaction.catalog());
-    // A plan with the literals may prune the partition that is locked.
-    if (plan == null
-        || (plan.locks().hasPartitions()
-            && transaction.locks().owner().isContended(plan.locks().tables()))) {
-      return null;
-    }
+    return services.plans().ofShape(key(shape), transaction.catalog());
+  }
+
+  /** Takes the locks for one run. Null if the plan is outdated then. */
+  public @Nullable PlannedStatement admitted(
+      PlannedStatement known, Supplier<Pruning.Values> values) {
+    PlannedStatement plan = known.with(known.locks().pruned(values));
     return transaction.locks().admit(plan) ? plan : null;
   }
 
@@ -341,6 +366,8 @@ public final class SessionPlans {
       @Nullable StoredRows given) {
     CatalogDependencies dependencies = new CatalogDependencies();
     unfinished = dependencies;
+    Variables names =
+        variables.equals(Variables.NONE) ? variables : new RecordedVariables(variables);
     long started = services.clock().monotonicNanos();
     ScopedValue.CallableOp<PlannedStatement, RuntimeException> planning =
         () ->
@@ -355,16 +382,36 @@ public final class SessionPlans {
                     key.settings(),
                     rightsOf(key.viewer()),
                     given,
-                    variables,
+                    names,
                     dependencies);
     PlannedStatement plan =
         services.settings().isActive(FormatFeature.newest())
             ? planning.call()
             : OlderNodes.during(services.settings()::isActive, planning);
     unfinished = null;
+    if (names instanceof RecordedVariables recorded) {
+      recorded.endRecording();
+    }
     long spent = services.clock().monotonicNanos() - started;
     session.statement().planned(spent);
     session.usage().planned(key.sql(), spent);
-    return plan;
+    // DDL plans under catalogs that are half changed, and cannot do that again.
+    return plan.locks().hasPartitions()
+            && !transaction.schema().isInDdl()
+            && catalog == transaction.catalog()
+        ? plan.with(plan.locks().routingLate(new PlanSource(parsed, key, catalog, given, names)))
+        : plan;
+  }
+
+  PlannedStatement again(PlanSource source) {
+    return naming(
+        source.variables(),
+        () -> planTree(source.parsed(), source.key(), transaction.catalog(), source.given()));
+  }
+
+  public PartitionAccess partitionsOf(PlannedStatement plan) {
+    return plan.locks().hasPartitions()
+        ? new LatePartitionLocks(plan, this, transaction)
+        : PartitionAccess.LOCKED;
   }
 }

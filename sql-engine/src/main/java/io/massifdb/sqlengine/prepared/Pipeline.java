@@ -52,7 +52,8 @@ final class Pipeline {
       transaction.ensure();
       // Plans are not cached after DDL: planning twice would cost more than round trips save.
       if (!transaction.schema().hasOwnSchemaChanges() && !transaction.readsPast()) {
-        PlannedStatement plan = executor.plans().of(portal.statement(), parsed);
+        PlannedStatement plan =
+            executor.plans().of(portal.statement(), parsed, executor.pruning(portal.parameters()));
         if (!plan.writesRowByRow() && mayBePostponed(plan.plan())) {
           inserts.add(portal, plan, begins);
           return;

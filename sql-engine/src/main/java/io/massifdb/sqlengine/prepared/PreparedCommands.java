@@ -101,18 +101,7 @@ public final class PreparedCommands {
       writer.emptyQueryResponse();
       return null;
     }
-    List<SqlType> types = prepared.parameterTypes();
-    if (types.size() != execute.arguments().size()) {
-      throw new SqlException(
-          SqlState.SYNTAX_ERROR,
-          "wrong number of parameters for prepared statement \"" + execute.name() + "\"",
-          "Expected %d parameters but got %d.".formatted(types.size(), execute.arguments().size()),
-          null);
-    }
-    List<@Nullable Object> values = new ArrayList<>();
-    for (int i = 0; i < types.size(); i++) {
-      values.add(constant(execute.arguments().get(i), types.get(i)));
-    }
+    List<@Nullable Object> values = values(execute, prepared);
     transaction.ensure();
     if (!StatementKinds.isPlanned(parsed.statement())) {
       return SqlParser.parseOne(prepared.sql());
@@ -155,5 +144,30 @@ public final class PreparedCommands {
   private static SqlException noStatement(String name) {
     return new SqlException(
         SqlState.INVALID_SQL_STATEMENT_NAME, "prepared statement \"" + name + "\" does not exist");
+  }
+
+  /** For EXPLAIN EXECUTE: the prepared statement with its values. */
+  public Portal bind(Statement.Execute execute) {
+    PreparedStatement prepared = statements.get(execute.name());
+    if (prepared == null) {
+      throw noStatement(execute.name());
+    }
+    return new Portal(prepared, values(execute, prepared), new short[0]);
+  }
+
+  private List<@Nullable Object> values(Statement.Execute execute, PreparedStatement prepared) {
+    List<SqlType> types = prepared.parameterTypes();
+    if (types.size() != execute.arguments().size()) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "wrong number of parameters for prepared statement \"" + execute.name() + "\"",
+          "Expected %d parameters but got %d.".formatted(types.size(), execute.arguments().size()),
+          null);
+    }
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int i = 0; i < types.size(); i++) {
+      values.add(constant(execute.arguments().get(i), types.get(i)));
+    }
+    return values;
   }
 }

@@ -100,7 +100,7 @@ public final class StatementPreparer {
     PlannedStatement plan =
         opener.withoutBeginning(() -> {
           opener.begin(parsed);
-          return plans.of(parsed, given);
+          return plans.toPrepare(parsed, given);
         });
     return new PreparedStatement(
         parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());

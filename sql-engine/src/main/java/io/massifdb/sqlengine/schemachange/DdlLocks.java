@@ -13,6 +13,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.ChangedTables;
@@ -21,6 +22,8 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.ddl.type.TypeUses;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -97,7 +100,7 @@ final class DdlLocks {
       others.add(ROLES.in(LockMode.EXCLUSIVE));
     }
     ColumnBackfill.tables(change).forEach(id -> add(id, LockMode.ACCESS_EXCLUSIVE));
-    if (fences || !DdlModes.onlyValidates(statement)) {
+    if (fences || !(DdlModes.onlyValidates(statement) || detachesConcurrently())) {
       change.checks().forEach(it -> addTree(it.tableId(), LockMode.SHARE));
     }
     if (fences) {
@@ -132,7 +135,7 @@ final class DdlLocks {
     Map<Long, Long> oldKeys = referenced(context.catalog(), old);
     Map<Long, Long> keys = referenced(after, table);
     keys.forEach((key, parent) -> {
-      if (!oldKeys.containsKey(key)) {
+      if (!oldKeys.containsKey(key) && (old == null || !keepsItsKeys(old))) {
         addTree(change.id(), LockMode.SHARE_ROW_EXCLUSIVE);
         addTree(parent, LockMode.SHARE_ROW_EXCLUSIVE);
       }
@@ -148,6 +151,41 @@ final class DdlLocks {
     if (old != null && table != null && !concurrent) {
       rerouting(old, table);
     }
+    if (old != null
+        && table != null
+        && detachesConcurrently()
+        && old.isPartition()
+        && !table.isPartition()) {
+      // Only a writer that refers to these rows waits, and either it or the DETACH has to fail.
+      PartitionTree.subtree(after, table).stream()
+          .filter(it -> !it.isPartitioned() && isShared(it.id()))
+          .forEach(it -> others.add(LockName.partitions(it.id()).in(LockMode.ACCESS_EXCLUSIVE)));
+    }
+    TypeUses.enumsIn(change.after())
+        .filter(it -> isShared(it.oid()))
+        .forEach(it -> others.add(LockName.object(it.oid()).in(LockMode.ACCESS_SHARE)));
+  }
+
+  private boolean detachesConcurrently() {
+    return concurrent && statement instanceof Statement.Alter;
+  }
+
+  /// A detached table gets copies of its parent's foreign keys, which transactions under the older
+  /// catalog keep through the parent. But a search that prunes by the key's columns would miss a
+  /// new row outside of the former bounds.
+  private boolean keepsItsKeys(TableDescriptor partition) {
+    CatalogSnapshot catalog = context.catalog();
+    return detachesConcurrently()
+        && Each.all(
+            PartitionTree.ancestors(catalog, partition),
+            parent ->
+                Each.all(
+                    parent.partitioning().keyColumnIds(),
+                    column ->
+                        !parent.column(column).hidden()
+                            && !Each.any(
+                                PartitionTree.foreignKeys(catalog, parent),
+                                it -> it.columnIds().contains(column))));
   }
 
   /// The referenced tables by the oids of the keys, also of those that a partition inherits.
@@ -190,6 +228,8 @@ final class DdlLocks {
           null;
       case TableDescriptor it ->
           ChangedTables.hasSameRows(it, (TableDescriptor) now) ? mode : LockMode.ACCESS_EXCLUSIVE;
+      // Other DDL copies a type into its columns, and must not miss a new label.
+      case TypeDescriptor _ when DdlModes.addsLabel(statement) -> LockMode.ACCESS_EXCLUSIVE;
       case Relation _ -> mode;
       case DatabaseDescriptor it ->
           concernsOtherDdl(it, (DatabaseDescriptor) now) ? LockMode.ACCESS_EXCLUSIVE : null;

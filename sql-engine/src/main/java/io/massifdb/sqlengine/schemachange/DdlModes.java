@@ -7,6 +7,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
+import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,9 @@ final class DdlModes {
     return switch (statement) {
       case Statement.Grant _, Statement.GrantByDefault _, Statement.ConfigureZone _ -> null;
       case Statement.Comment _, Statement.DefinePublication _ -> LockMode.SHARE_UPDATE_EXCLUSIVE;
+      case Statement.DefineType _ when addsLabel(statement) -> null;
       case Statement.CreateIndex _ -> LockMode.SHARE;
+      case Statement.AlterSequence _ -> LockMode.SHARE_ROW_EXCLUSIVE;
       case Statement.DefineTrigger(TriggerChange.Create _) -> LockMode.SHARE_ROW_EXCLUSIVE;
       case Statement.RefreshMaterializedView it when it.concurrently() -> LockMode.EXCLUSIVE;
       case Statement.Alter it when it.kind() == Statement.ObjectKind.INDEX ->
@@ -62,6 +65,10 @@ final class DdlModes {
     };
   }
 
+  static boolean addsLabel(Statement statement) {
+    return statement instanceof Statement.DefineType(TypeChange.AddLabel _);
+  }
+
   /// Whether the statement only validates constraints, which all writers keep already.
   static boolean onlyValidates(Statement statement) {
     return statement instanceof Statement.Alter it
@@ -74,6 +81,7 @@ final class DdlModes {
       case Statement.CreateIndex it -> List.of(it.table());
       case Statement.Alter it when isRelation(it.kind()) -> List.of(it.name());
       case Statement.Drop it when isRelation(it.kind()) -> it.names();
+      case Statement.AlterSequence it -> List.of(it.name());
       case Statement.Truncate it -> it.tables();
       case Statement.Reindex it
           when it.scope() == Statement.Reindex.Scope.TABLE

@@ -57,13 +57,15 @@ final class DdlRows {
    *
    * @param own the tables that no other transaction uses until the commit
    * @param knownEmpty those of them that have no rows
+   * @param concurrent whether writers go on, who cannot break what it checks
    */
   void adapt(
       Statement statement,
       SchemaChange change,
       CatalogSnapshot before,
       Set<Long> own,
-      Set<Long> knownEmpty) {
+      Set<Long> knownEmpty,
+      boolean concurrent) {
     change
         .rewrites()
         .forEach(it ->
@@ -77,7 +79,7 @@ final class DdlRows {
         .filter(index -> own.contains(index.tableId()))
         .filter(index -> !knownEmpty.contains(index.tableId()))
         .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
-    change.checks().forEach(it -> check(it, isKeptByWriters(statement, it, before)));
+    change.checks().forEach(it -> check(it, concurrent || isKeptByWriters(statement, it, before)));
   }
 
   /** Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran. */

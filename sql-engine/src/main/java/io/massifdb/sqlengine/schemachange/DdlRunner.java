@@ -258,7 +258,7 @@ public final class DdlRunner {
     journal.adapting(
         change,
         before,
-        () -> rows.adapt(statement, change, before, builds.inside(), builds.empty()));
+        () -> rows.adapt(statement, change, before, builds.inside(), builds.empty(), concurrent));
   }
 
   /**

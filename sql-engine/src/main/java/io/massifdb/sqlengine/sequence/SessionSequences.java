@@ -60,7 +60,8 @@ public final class SessionSequences implements SequenceAccess {
     return draw(find(sequenceOid), expected);
   }
 
-  private long draw(SequenceDescriptor sequence, int expected) {
+  private long draw(SequenceDescriptor seen, int expected) {
+    SequenceDescriptor sequence = transaction.locks().lockToDraw(seen);
     long sequenceOid = sequence.id();
     SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
     long value;
@@ -179,6 +180,7 @@ public final class SessionSequences implements SequenceAccess {
     requireWritable("setval");
     SequenceDescriptor sequence = find(sequenceOid);
     require(sequence, "update", "update");
+    sequence = transaction.locks().lockToDraw(sequence);
     SequencePosition position = SequencePosition.checked(sequence, value, called);
     reservations.discard(sequenceOid);
     SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);

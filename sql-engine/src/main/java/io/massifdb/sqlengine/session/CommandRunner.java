@@ -103,6 +103,9 @@ final class CommandRunner {
       case Statement.Show(String name) -> settings.show(name, describeRows);
       case Statement.ClusterSettingStatement setting -> clusterSettings.run(setting, describeRows);
       case Statement.Discard(String what) -> discard.run(what);
+      case Statement.Explain statement
+          when statement.statement() instanceof Statement.Execute execute ->
+          explain.run(statement, prepared.bind(execute), describeRows);
       case Statement.Explain statement -> explain.run(statement, parsed, arguments, describeRows);
       case Statement.Prepare prepare -> prepared.prepare(prepare, parsed.sql());
       case Statement.Execute execute -> {

@@ -80,6 +80,9 @@ public final class StatementRunner {
     PlannedStatement known = plans.ofShape(shape);
     List<Object> values = known == null ? null : values(shape, known.parameterTypes());
     if (known != null && values != null) {
+      known = plans.admitted(known, executor.pruning(values));
+    }
+    if (known != null && values != null) {
       portalRunner.runAtOnce(
           new PreparedStatement(sql, null, shape.types(), known.parameterTypes()), known, values);
       return;

@@ -8,6 +8,8 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -15,8 +17,12 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /** ANALYZE: looks at tables now, of all when none is named. */
 public final class AnalyzeCommand {
@@ -38,8 +44,10 @@ public final class AnalyzeCommand {
    */
   public void run(Statement.Analyze analyze, MessageWriter writer) {
     List<TableDescriptor> tables = new ArrayList<>();
+    Set<Long> named = new HashSet<>();
     for (SqlIdentifier name : analyze.tables()) {
       if (!isSystemTable(name)) {
+        named.add(session.searchPath().table(name).id());
         tables.addAll(PartitionTree.subtree(catalog, session.searchPath().table(name)));
       }
     }
@@ -58,12 +66,20 @@ public final class AnalyzeCommand {
         continue;
       }
       int mark = transaction.locks().owner().mark();
-      var _ =
-          transaction
-              .locks()
-              .admit(
-                  List.of(LockName.object(table.id()).in(LockMode.SHARE_UPDATE_EXCLUSIVE)), true);
-      TableDescriptor locked = transaction.catalog().table(table.id()).orElse(null);
+      TableDescriptor locked =
+          lock(
+              table,
+              analyze.skipsLocked(),
+              reason -> {
+                if (named.contains(table.id())) {
+                  writer.notice(
+                      "WARNING",
+                      "01000",
+                      "skipping %s of \"%s\" --- %s"
+                          .formatted(
+                              analyze.vacuum() ? "vacuum" : "analyze", table.name(), reason));
+                }
+              });
       if (locked == null) {
         continue;
       }
@@ -82,6 +98,30 @@ public final class AnalyzeCommand {
       }
     }
     services.usage().analyzed(analyzed, /* automatically= */ false);
+  }
+
+  /** Returns the table as it is then, or null if it is skipped. */
+  private @Nullable TableDescriptor lock(
+      TableDescriptor table, boolean skipsLocked, Consumer<String> skipped) {
+    try {
+      var _ =
+          transaction
+              .locks()
+              .admit(
+                  List.of(LockName.object(table.id()).in(LockMode.SHARE_UPDATE_EXCLUSIVE)),
+                  !skipsLocked);
+    } catch (SqlException e) {
+      if (!skipsLocked || !e.state().equals(SqlState.LOCK_NOT_AVAILABLE)) {
+        throw e;
+      }
+      skipped.accept("lock not available");
+      return null;
+    }
+    TableDescriptor locked = transaction.catalog().table(table.id()).orElse(null);
+    if (locked == null) {
+      skipped.accept("relation no longer exists");
+    }
+    return locked;
   }
 
   /** vacuumdb names these too. They are computed, so there is nothing to sample. */

@@ -4,6 +4,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.NewerLabels;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.contention.SessionContention;
@@ -106,6 +107,11 @@ public final class Attempts {
    *     committed here
    */
   public void run(boolean single, Body body) {
+    ScopedValue.where(NewerLabels.CURRENT, transaction.schema().newerLabels())
+        .run(() -> repeat(single, body));
+  }
+
+  private void repeat(boolean single, Body body) {
     for (int attempt = 1; ; attempt++) {
       boolean inBlock = transaction.inBlock();
       boolean first = inBlock && transaction.canRestart();

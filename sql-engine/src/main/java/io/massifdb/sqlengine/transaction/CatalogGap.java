@@ -12,11 +12,10 @@ import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
@@ -78,29 +77,44 @@ record CatalogGap(
         && Set.copyOf(Each.map(old.checks(), CheckConstraint::expressionSql))
             .equals(Set.copyOf(Each.map(table.checks(), CheckConstraint::expressionSql)))
         && Each.all(old.indexes(), it -> isMaintainedAlike(it, table.findIndex(it.id()).orElse(it)))
-        && foreignKeys(used, old).equals(foreignKeys(newest, table))
         && (isBeingDetached(old, table)
-            || Objects.equals(
-                PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table)));
+            ? foreignKeys(used, old).containsAll(foreignKeys(newest, table))
+            : foreignKeys(used, old).equals(foreignKeys(newest, table))
+                && Objects.equals(
+                    PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table)));
   }
 
   private static boolean isMaintainedAlike(IndexDescriptor old, IndexDescriptor index) {
     return old.unique() == index.unique() && old.predicateChanged() == index.predicateChanged();
   }
 
-  /// The keys from and to the table and its ancestors.
-  private static Map<Long, ForeignKey.Timing> foreignKeys(
-      CatalogSnapshot catalog, TableDescriptor table) {
-    Map<Long, ForeignKey.Timing> keys = new TreeMap<>();
+  /// The keys from and to the table and its ancestors. They are listed by leaf and without their
+  /// identity, since a detached leaf has a copy.
+  private static Set<List<Object>> foreignKeys(CatalogSnapshot catalog, TableDescriptor table) {
+    Set<List<Object>> keys = new HashSet<>();
+    PartitionTree.foreignKeys(catalog, table).forEach(it -> keys.add(meaning(table, it)));
     for (TableDescriptor each : PartitionTree.lineage(catalog, table)) {
-      Stream.concat(
-              each.foreignKeys().stream(),
-              catalog.referencing(each.id()).stream()
-                  .flatMap(it -> it.foreignKeys().stream())
-                  .filter(it -> it.referencedTableId() == each.id()))
-          .forEach(it -> keys.put(it.oid(), it.timing()));
+      catalog.referencing(each.id()).stream()
+          .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
+          .forEach(child ->
+              PartitionTree.foreignKeys(catalog, child).stream()
+                  .filter(it -> it.referencedTableId() == each.id())
+                  .forEach(it -> keys.add(meaning(child, it))));
     }
     return keys;
+  }
+
+  private static List<Object> meaning(TableDescriptor child, ForeignKey key) {
+    return List.of(
+        child.id(),
+        key.columnIds(),
+        key.referencedTableId(),
+        key.referencedColumnIds(),
+        key.onDelete(),
+        key.onUpdate(),
+        key.matchFull(),
+        key.timing(),
+        key.setOnDelete());
   }
 
   private static int indexGap(TableDescriptor old, TableDescriptor table) {

@@ -22,7 +22,8 @@ public record SnapshotSharing(
           SqlState.ACTIVE_SQL_TRANSACTION, "cannot export a snapshot from a subtransaction");
     }
     ExportedSnapshot snapshot = transaction.exportSnapshot();
-    if (!transaction.readsPast()) {
+    // At READ COMMITTED the exporter keeps neither its snapshot nor its catalog.
+    if (!transaction.readsPast() && transaction.isolation() != IsolationLevel.READ_COMMITTED) {
       requireSameCatalog(snapshot);
     }
     return new SnapshotIdentifier(databaseId, snapshot).text();

@@ -1,9 +1,12 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
+import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
@@ -63,6 +66,59 @@ public final class TransactionLocks {
 
   public void require(List<LockRequest> locks) {
     var _ = take(locks, true, false);
+  }
+
+  /// For a statement that runs already. The transaction may be under a newer catalog afterwards.
+  public void takeInStatement(List<LockRequest> locks) {
+    CatalogSnapshot before = transaction.schema().committed();
+    if (!admit(locks, true)) {
+      transaction.schema().movedInStatement(before);
+      takeInStatement(locks);
+    }
+    transaction.shown().uses(locks);
+  }
+
+  /// Whether what was planned for a locked leaf under the older catalog fits the transaction's.
+  public boolean isUnchangedSince(CatalogSnapshot planned, LockRequest lock) {
+    return new CatalogGap(planned, transaction.catalog(), _ -> Long.MAX_VALUE, _ -> true)
+        .permits(lock);
+  }
+
+  /// Keeps DETACH CONCURRENTLY away from a leaf whose rows the transaction refers to. False if it
+  /// has left the table already.
+  public boolean keepAttached(long leafId, long tableId) {
+    var _ = acquire(List.of(LockName.partitions(leafId).in(LockMode.ACCESS_SHARE)), true);
+    Predicate<CatalogSnapshot> hasIt =
+        catalog ->
+            catalog
+                .table(leafId)
+                .filter(leaf ->
+                    Each.any(PartitionTree.lineage(catalog, leaf), it -> it.id() == tableId))
+                .isPresent();
+    // The transaction may have attached it itself.
+    return hasIt.test(transaction.catalog())
+        && (hasIt.test(store.latest()) || !hasIt.test(transaction.schema().committed()));
+  }
+
+  /// Locks a sequence for `nextval` or `setval`, and returns its newest definition: its values do
+  /// not belong to a snapshot.
+  public SequenceDescriptor lockToDraw(SequenceDescriptor seen) {
+    LockRequest lock = LockName.object(seen.id()).in(LockMode.ROW_EXCLUSIVE);
+    if (!owner.holds(lock)) {
+      var _ = acquire(List.of(lock), true);
+    }
+    CatalogSnapshot committed = transaction.schema().committed();
+    CatalogSnapshot newest = store.latest();
+    if (newest.version() == committed.version()
+        || !seen.equals(committed.relation(seen.id()).orElse(null))) {
+      return seen;
+    }
+    return (SequenceDescriptor)
+        newest
+            .relation(seen.id())
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.UNDEFINED_TABLE, "relation \"" + seen.name() + "\" does not exist"));
   }
 
   /// A transaction with one snapshot would miss the conflicts in a partition that is attached

@@ -4,12 +4,12 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
-import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogDraft;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.NewerLabels;
 import io.massifdb.sqlengine.schemachange.SchemaWork;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Savepoint;
@@ -56,6 +56,10 @@ public final class TransactionSchema {
       return heldLease().snapshot();
     }
     return inDdl ? draft.recording() : draft.catalog();
+  }
+
+  NewerLabels newerLabels() {
+    return new NewestLabels(catalogStore);
   }
 
   boolean hasLease() {
@@ -109,14 +113,18 @@ public final class TransactionSchema {
     if (draft != null) {
       draft.rebase(newest);
     }
-    if (atStatementStart == null
-        && transaction.nesting().isNested()
-        && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
-      atStatementStart = before;
+    if (transaction.nesting().isNested()) {
+      movedInStatement(before);
     }
     transaction.endReadAhead();
     pinIfRepeatable();
     return true;
+  }
+
+  void movedInStatement(CatalogSnapshot from) {
+    if (atStatementStart == null && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
+      atStatementStart = from;
+    }
   }
 
   private void pinIfRepeatable() {
@@ -137,7 +145,7 @@ public final class TransactionSchema {
             .anyMatch(id -> !first.table(id).equals(heldLease().snapshot().table(id)));
   }
 
-  boolean isInDdl() {
+  public boolean isInDdl() {
     return inDdl;
   }
 
@@ -218,7 +226,7 @@ public final class TransactionSchema {
     if (Each.any(
         taken,
         it ->
-            it.name().kind() == LockName.Kind.OBJECT
+            it.name().hasFastPath()
                 && it.mode().isStrong()
                 && draft().base().table(it.name().id()).isPresent())) {
       transaction.open().moveSnapshot(); // to see what the table's last writers committed

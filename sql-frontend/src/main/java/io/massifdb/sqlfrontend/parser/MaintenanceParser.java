@@ -28,10 +28,11 @@ final class MaintenanceParser {
   }
 
   Statement analyze() throws ParseException {
-    options("verbose")
-        .forEach(
-            name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
-    return new Statement.Analyze(tables(), false);
+    Set<String> options = options("verbose");
+    boolean skipsLocked = options.remove("skip_locked");
+    options.forEach(
+        name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
+    return new Statement.Analyze(tables(), false, skipsLocked);
   }
 
   Statement vacuum() throws ParseException {
@@ -41,7 +42,7 @@ final class MaintenanceParser {
         Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
     return analyzes
-        ? new Statement.Analyze(tables, true)
+        ? new Statement.Analyze(tables, true, options.contains("skip_locked"))
         : new Statement.Upkeep("VACUUM", tables, null);
   }
 

@@ -839,7 +839,8 @@ public sealed interface Statement {
   // ---- upkeep and messages
 
   /// ANALYZE; no table means all.
-  record Analyze(List<SqlIdentifier> tables, boolean vacuum) implements Statement {}
+  record Analyze(List<SqlIdentifier> tables, boolean vacuum, boolean skipsLocked)
+      implements Statement {}
 
   record CheckTable(List<SqlIdentifier> tables) implements Statement {}
 

@@ -1,0 +1,12 @@
+package io.massifdb.expression.type;
+
+import java.util.Optional;
+
+/// Finds the labels that an enum got while a statement ran. ADD VALUE waits for no reader, so a row
+/// may hold one.
+public interface NewerLabels {
+  /// Those of the statement that the thread runs.
+  ScopedValue<NewerLabels> CURRENT = ScopedValue.newInstance();
+
+  Optional<String> find(int enumOid, long place);
+}

@@ -1,0 +1,145 @@
+package io.massifdb.simulation;
+
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.util.List;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.function.Supplier;
+
+import org.junit.jupiter.params.ParameterizedTest;
+
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.junit.jupiter.api.Test;
+
+/// Statements lock the partitions that their rows reach, and DETACH CONCURRENTLY holds up nobody
+/// else.
+class PartitionLocksTest {
+  private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
+  private static final String DETACH = "ALTER TABLE d DETACH PARTITION d1 CONCURRENTLY";
+  private final ThreeSessions s = new ThreeSessions();
+
+  private void play(Runnable script) {
+    s.play(() -> {
+      s.a.run(
+          "CREATE TABLE d (k int PRIMARY KEY, p int) PARTITION BY RANGE (k)",
+          "CREATE TABLE d1 PARTITION OF d FOR VALUES FROM (0) TO (10)",
+          "CREATE TABLE d2 PARTITION OF d FOR VALUES FROM (10) TO (20)",
+          "INSERT INTO d VALUES (1, 1), (11, 1)");
+      script.run();
+    });
+  }
+
+  @Test
+  void aLeafThatChangesDuringTheStatementIsWrittenAsItIsThen() {
+    play(() -> {
+      s.a.run(
+          "CREATE FUNCTION twice() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.p = 2 * NEW.p;"
+              + " RETURN NEW; END'");
+      for (String insert :
+          List.of(
+              "INSERT INTO d VALUES (12, 3), (2, 3)",
+              "DO $$ DECLARE n int = 3; BEGIN INSERT INTO d VALUES (12, n), (2, n); END $$",
+              "WITH one AS (INSERT INTO d VALUES (12, 3)) INSERT INTO d VALUES (2, 3) ON CONFLICT"
+                  + " DO NOTHING",
+              "MERGE INTO d USING (VALUES (12), (2)) n (k) ON false WHEN NOT MATCHED THEN INSERT"
+                  + " VALUES (n.k, 3)",
+              "INSERT INTO d VALUES (12, 3), (13, 3); UPDATE d SET k = 2 WHERE k = 13")) {
+        s.a.run(
+            BEGIN,
+            "TRUNCATE d1",
+            "CREATE INDEX by_p ON d1 (p)",
+            "CREATE TRIGGER twice BEFORE INSERT ON d1 FOR EACH ROW EXECUTE FUNCTION twice()");
+        s.b.run(BEGIN, "TABLE t");
+        Supplier<String> writer = s.b.start(insert);
+        s.a.run("COMMIT");
+        assertThat(writer.get()).as(insert).isEqualTo("ok");
+        s.b.run("COMMIT");
+        assertThat(s.c.rows("TABLE d ORDER BY k"))
+            .as(insert)
+            .containsExactly("2|6", "11|1", "12|3");
+        assertThat(s.c.rows("CHECK TABLE d1")).isEmpty();
+        s.a.run("DROP INDEX by_p", "DROP TRIGGER twice ON d1", "DELETE FROM d WHERE k = 12");
+      }
+    });
+  }
+
+  @Test
+  void aConstraintThatALeafGetsMeanwhileHolds() {
+    play(() -> {
+      s.a.run(BEGIN, "ALTER TABLE d1 ADD FOREIGN KEY (p) REFERENCES t");
+      s.b.run(BEGIN, "INSERT INTO d VALUES (12, 9)");
+      Supplier<String> writer = s.b.start("INSERT INTO d VALUES (2, 9)");
+      s.a.run("COMMIT");
+      assertThat(writer.get()).startsWith("23503");
+    });
+  }
+
+  @Test
+  void aDefaultPartitionRefusesTheRowsThatItHasGivenUp() {
+    play(() -> {
+      s.a.run(
+          "CREATE TABLE rest PARTITION OF d DEFAULT",
+          "CREATE TABLE d3 (LIKE d)",
+          BEGIN,
+          "ALTER TABLE d ATTACH PARTITION d3 FOR VALUES FROM (20) TO (30)");
+      s.b.run(BEGIN, "INSERT INTO d VALUES (2, 1)");
+      s.c.run(BEGIN);
+      Supplier<String> moved = s.b.start("INSERT INTO d VALUES (21, 1)");
+      Supplier<String> kept = s.c.start("INSERT INTO d VALUES (31, 1)");
+      s.a.run("COMMIT");
+      assertThat(moved.get()).startsWith("23514");
+      assertThat(kept.get()).isEqualTo("ok");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "READ COMMITTED,NOT DEFERRABLE",
+    "REPEATABLE READ,NOT DEFERRABLE",
+    "REPEATABLE READ,INITIALLY DEFERRED",
+    "SERIALIZABLE,NOT DEFERRABLE"
+  })
+  void noRowComesToReferIntoADetachedPartition(String level, String timing) {
+    play(() -> {
+      s.a.run("CREATE TABLE c (k int REFERENCES d " + timing + ")");
+      s.b.run("BEGIN ISOLATION LEVEL " + level, "TABLE d", "INSERT INTO c VALUES (11)");
+      Supplier<String> detach = s.a.start(DETACH);
+      s.c.run(
+          "SET lock_timeout = 100", "INSERT INTO c VALUES (11)", "INSERT INTO d VALUES (12, 1)");
+      s.b.run("INSERT INTO c VALUES (11)");
+      assertThat(s.b.outcome("INSERT INTO c VALUES (1); COMMIT")).startsWith("23503");
+      assertThat(detach.get()).isEqualTo("ok");
+    });
+  }
+
+  @Test
+  void anUncommittedReferenceFailsTheDetach() {
+    play(() -> {
+      s.a.run("CREATE TABLE c (k int REFERENCES d)");
+      s.b.run(BEGIN, "INSERT INTO c VALUES (1)");
+      Supplier<String> detach = s.a.start(DETACH);
+      s.c.run("SET lock_timeout = 100", "INSERT INTO c VALUES (11)", "INSERT INTO d VALUES (2, 1)");
+      s.b.run("COMMIT");
+      assertThat(detach.get()).startsWith("23503");
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"})
+  void aDetachedPartitionKeepsItsForeignKeyThroughout(String level) {
+    play(() -> {
+      s.a.run("ALTER TABLE d ADD FOREIGN KEY (p) REFERENCES t", "INSERT INTO d VALUES (3, 3)");
+      s.b.run("BEGIN ISOLATION LEVEL " + level, "INSERT INTO d VALUES (2, 1)");
+      Supplier<String> detach = s.a.start(DETACH);
+      s.c.run(
+          "SET lock_timeout = 100", "INSERT INTO t VALUES (4, 4)", "INSERT INTO d1 VALUES (4, 4)");
+      assertThat(s.c.outcome("INSERT INTO d1 VALUES (5, 5)")).startsWith("23503");
+      assertThat(s.b.outcome("DELETE FROM t WHERE id = 3")).startsWith("23503");
+      assertThat(detach.get()).isEqualTo("ok");
+      assertThat(s.a.outcome("ALTER TABLE d DETACH PARTITION d1 FINALIZE")).isEqualTo("ok");
+    });
+  }
+}

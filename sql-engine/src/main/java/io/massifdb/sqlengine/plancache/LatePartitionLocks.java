@@ -1,0 +1,64 @@
+package io.massifdb.sqlengine.plancache;
+
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.execution.write.PartitionAccess;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
+
+/// Locks partitions for one run of a plan, as its rows reach them.
+///
+/// Until then another transaction may change a leaf. The statement cannot start again, as COPY
+/// shows, so it is planned once more and takes only that leaf's part from the new plan.
+final class LatePartitionLocks implements PartitionAccess {
+  private final PlannedStatement plan;
+  private final SessionPlans plans;
+  private final SessionTransaction transaction;
+  private PlannedStatement newest;
+
+  LatePartitionLocks(PlannedStatement plan, SessionPlans plans, SessionTransaction transaction) {
+    this.plan = plan;
+    this.plans = plans;
+    this.transaction = transaction;
+    this.newest = plan;
+  }
+
+  @Override
+  public PhysicalPlan.PartitionedWrite open(PhysicalPlan.PartitionedWrite write, long leafId) {
+    PlanSource source = plan.locks().source();
+    if (source == null) {
+      return write;
+    }
+    LockRequest lock = LockName.object(leafId).in(LockMode.ROW_EXCLUSIVE);
+    transaction.locks().takeInStatement(List.of(lock));
+    if (plan.catalogVersion() == transaction.catalog().version()
+        || transaction.locks().isUnchangedSince(source.catalog(), lock)) {
+      return write;
+    }
+    while (newest.catalogVersion() != transaction.catalog().version()) {
+      newest = plans.again(source);
+      transaction.locks().takeInStatement(newest.locks().withoutLeaves().tables());
+    }
+    return counterpart(write);
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private PhysicalPlan.PartitionedWrite counterpart(PhysicalPlan.PartitionedWrite write) {
+    long place = PlanLocks.routedWrites(plan.plan()).takeWhile(it -> it != write).count();
+    return PlanLocks.routedWrites(newest.plan())
+        .skip(place)
+        .findFirst()
+        .filter(it -> it.table().tableId() == write.table().tableId())
+        .orElseThrow(() ->
+            new StaleCatalogException(
+                "a name of the statement has come to mean another table", write.table().tableId()));
+  }
+
+  @Override
+  public boolean keepAttached(long leafId, long tableId) {
+    return transaction.locks().keepAttached(leafId, tableId);
+  }
+}
