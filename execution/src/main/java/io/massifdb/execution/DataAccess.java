@@ -10,6 +10,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.PartOfRow;
@@ -38,14 +39,14 @@ public interface DataAccess {
   /// As [#getAll], but shows the running statement's writes too: for constraints.
   List<byte @Nullable []> check(List<Key> keys, Locking locking);
 
-  /// Whether [#lockRows] and checks may see later versions than the statement's other reads.
+  /// Whether [#followRows] and checks may see later versions than the statement's other reads.
   default boolean isReadCommitted() {
     return false;
   }
 
-  /// See [Transaction#lockRows].
-  default List<byte @Nullable []> lockRows(List<Key> keys, Locking locking, boolean searched) {
-    return getAll(keys, locking);
+  /// See [Transaction#followRows].
+  default List<@Nullable KeyValue> followRows(List<Key> keys, Locking locking, boolean searched) {
+    return KeyValue.ofPresent(keys, getAll(keys, locking));
   }
 
   /// See [Transaction#checkBesideBuild].
@@ -154,6 +155,9 @@ public interface DataAccess {
   }
 
   void delete(Key key);
+
+  /// See [Transaction#moved]. An access that wraps another must pass it on.
+  default void moved(Key from, RowFate fate) {}
 
   /// Writes or, with null, deletes the entry of a secondary index. The write of its row validates
   /// it, so a version that the build of the index has added meanwhile is no conflict.

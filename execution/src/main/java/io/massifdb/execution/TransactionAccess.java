@@ -10,6 +10,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ConditionFailedException;
@@ -113,10 +114,10 @@ public record TransactionAccess(
   }
 
   @Override
-  public List<byte @Nullable []> lockRows(List<Key> keys, Locking locking, boolean searched) {
+  public List<@Nullable KeyValue> followRows(List<Key> keys, Locking locking, boolean searched) {
     return guards
-        ? getAll(keys, locking)
-        : transaction.lockRows(keys, locking.strength(), locking.waitPolicy(), searched);
+        ? KeyValue.ofPresent(keys, getAll(keys, locking))
+        : transaction.followRows(keys, locking.strength(), locking.waitPolicy(), searched);
   }
 
   @Override
@@ -254,6 +255,11 @@ public record TransactionAccess(
   @Override
   public void delete(Key key) {
     transaction.delete(key, transaction.readTimestamp());
+  }
+
+  @Override
+  public void moved(Key from, RowFate fate) {
+    transaction.moved(from, fate);
   }
 
   @Override

@@ -38,6 +38,18 @@ public sealed interface Answer {
     }
   }
 
+  /**
+   * Of a request that follows rows: some of those that match at S have changed since.
+   *
+   * @param rows all that match at S, in the order of the read. They are locked unless they departed
+   */
+  record Outdated(List<Key> rows, List<Departure> departures, long visited, @Nullable Key resume)
+      implements Answer {
+    public Outdated(Departure departure) {
+      this(List.of(departure.key()), List.of(departure), 1, null);
+    }
+  }
+
   /** The program failed on a row; {@code error} is opaque to the store. */
   record ProgramFailed(byte[] error) implements Answer {}
 

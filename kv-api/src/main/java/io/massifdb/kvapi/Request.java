@@ -80,6 +80,8 @@ public sealed interface Request {
    *
    * <p>{@code rowKeys}: a program that makes keys from the output. The node may add the rows of
    * those keys to its answer, from any range that it leads.
+   *
+   * <p>{@code followsRows}: newer versions of locked rows are answered {@link Answer.Outdated}.
    */
   record Scan(
       KeySpans spans,
@@ -90,7 +92,8 @@ public sealed interface Request {
       LockStrength lock,
       WaitPolicy waitPolicy,
       List<KeyValue> overlay,
-      byte @Nullable [] rowKeys)
+      byte @Nullable [] rowKeys,
+      boolean followsRows)
       implements Request {
     /** The rows behind more entries than these are not added. */
     public static final int ROW_KEYS_MAX = 32;
@@ -110,7 +113,7 @@ public sealed interface Request {
         LockStrength lock,
         WaitPolicy waitPolicy,
         List<KeyValue> overlay) {
-      this(spans, reverse, program, rowLimit, byteLimit, lock, waitPolicy, overlay, null);
+      this(spans, reverse, program, rowLimit, byteLimit, lock, waitPolicy, overlay, null, false);
     }
 
     public Scan(
@@ -158,9 +161,15 @@ public sealed interface Request {
 
   /**
    * {@code readAt}: S of the row's read when the row was read; a newer foreign version then
-   * refuses.
+   * refuses. {@code fate}: of the committed row, if the value is that of another row.
    */
-  record Put(Key key, byte[] value, int sequence, @Nullable Timestamp readAt) implements Request {
+  record Put(
+      Key key, byte[] value, int sequence, @Nullable Timestamp readAt, @Nullable RowFate fate)
+      implements Request {
+    public Put(Key key, byte[] value, int sequence, @Nullable Timestamp readAt) {
+      this(key, value, sequence, readAt, null);
+    }
+
     @Override
     public KeySpan span() {
       return KeySpan.of(key);
@@ -175,7 +184,12 @@ public sealed interface Request {
     }
   }
 
-  record Delete(Key key, int sequence, @Nullable Timestamp readAt) implements Request {
+  record Delete(Key key, int sequence, @Nullable Timestamp readAt, @Nullable RowFate fate)
+      implements Request {
+    public Delete(Key key, int sequence, @Nullable Timestamp readAt) {
+      this(key, sequence, readAt, null);
+    }
+
     @Override
     public KeySpan span() {
       return KeySpan.of(key);
@@ -189,8 +203,15 @@ public sealed interface Request {
    * timestamp of the commit: there is no read that another transaction could invalidate, hence no
    * conflict to run again for. Answered {@link Answer.Rewritten}, or {@link Answer.ProgramFailed}
    * when the program cannot do it and nothing was done.
+   *
+   * @param ofSnapshot only a row that the program would change at S is awaited and changed, as at
+   *     READ COMMITTED
    */
-  record PointWrite(Key key, byte[] program, int sequence) implements Request {
+  record PointWrite(Key key, byte[] program, int sequence, boolean ofSnapshot) implements Request {
+    public PointWrite(Key key, byte[] program, int sequence) {
+      this(key, program, sequence, false);
+    }
+
     @Override
     public KeySpan span() {
       return KeySpan.of(key);

@@ -3,7 +3,9 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
@@ -143,6 +145,7 @@ final class BufferedTransaction implements Transaction {
     state.writeThrough.failIfDoomed();
     state.statementStart = state.buffer.position();
     state.statementHasRead = false;
+    state.locksExplicitly = false;
     state.keptSnapshot = null;
     state.statementStep = state.undoStep();
     state.inFirstStatement = !state.hasRead && !hasWrites();
@@ -158,7 +161,14 @@ final class BufferedTransaction implements Transaction {
       state.forgetReads();
     }
     state.forgetGuardsSince(state.statementStep);
+    boolean explicit = state.locksExplicitly;
     beginStatement();
+    state.locksExplicitly = explicit;
+  }
+
+  @Override
+  public void locksExplicitly() {
+    state.locksExplicitly = true;
   }
 
   @Override
@@ -229,11 +239,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public List<byte @Nullable []> lockRows(
+  public List<@Nullable KeyValue> followRows(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
     return state.isolation == IsolationLevel.READ_COMMITTED
         ? points.lockNewest(keys, lock, waitPolicy, searched)
-        : get(keys, lock, waitPolicy);
+        : KeyValue.ofPresent(keys, get(keys, lock, waitPolicy));
   }
 
   @Override
@@ -416,7 +426,15 @@ final class BufferedTransaction implements Transaction {
     } else {
       state.buffer.put(key, null, state.guards.handToWrite(key, readAt));
     }
+    if (readAt != null) {
+      state.left.add(key, RowFate.Gone.DELETED);
+    }
     limitBuffer();
+  }
+
+  @Override
+  public void moved(Key from, RowFate fate) {
+    state.left.add(from, fate);
   }
 
   private void beforeWrite(Key key) {
@@ -428,6 +446,7 @@ final class BufferedTransaction implements Transaction {
     }
     state.writeThrough.failIfDoomed();
     state.watcher.writes(key);
+    state.held.changes(key);
   }
 
   /** A row travels in one command. */
@@ -474,6 +493,7 @@ final class BufferedTransaction implements Transaction {
   private void truncate(int position) {
     state.ahead.end();
     state.buffer.truncate(position);
+    state.left.truncate(position);
     state.writeThrough.trim(position);
   }
 

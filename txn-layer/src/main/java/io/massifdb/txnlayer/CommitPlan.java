@@ -4,10 +4,13 @@ import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.txnlayer.WriteBuffer.Write;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The write buffer as requests: fixed once, never changed between tries (R9). The anchor's write
@@ -23,7 +26,7 @@ record CommitPlan(
     return new CommitPlan(anchor, List.of(), List.of(), 0, 0);
   }
 
-  static CommitPlan of(WriteBuffer buffer) {
+  static CommitPlan of(WriteBuffer buffer, Map<Key, RowFate> fates) {
     Key anchor = buffer.firstKey();
     if (anchor == null) {
       throw new AssertionError("a commit without writes");
@@ -35,7 +38,7 @@ record CommitPlan(
     long valueBytes = 0;
     for (Write write : buffer.writes()) {
       byte[] value = write.value();
-      Request request = request(write);
+      Request request = request(write, fates.get(write.key()));
       if (write.key().equals(anchor)) {
         last = request;
       } else {
@@ -52,14 +55,14 @@ record CommitPlan(
     return new CommitPlan(anchor, requests, staged, keyBytes, valueBytes);
   }
 
-  static Request request(Write write) {
+  static Request request(Write write, @Nullable RowFate fate) {
     byte[] value = write.value();
     if (value == null) {
-      return new Request.Delete(write.key(), write.sequence(), write.readAt());
+      return new Request.Delete(write.key(), write.sequence(), write.readAt(), fate);
     }
     return write.onlyIfAbsent()
         ? new Request.ConditionalPut(write.key(), value, write.sequence())
-        : new Request.Put(write.key(), value, write.sequence(), write.readAt());
+        : new Request.Put(write.key(), value, write.sequence(), write.readAt(), fate);
   }
 
   List<Request> with(CommitForm form) {

@@ -67,7 +67,7 @@ final class Committer {
     }
     state.checks.takeTurn();
     Timestamp at = state.snapshot();
-    CommitPlan plan = CommitPlan.of(state.buffer);
+    CommitPlan plan = CommitPlan.of(state.buffer, state.left.fates());
     // Guards of earlier statements at READ COMMITTED; elsewhere all reads are valid at S already.
     if (!refresher.refreshForCommit(at, false)) {
       throw conflict();
@@ -384,6 +384,7 @@ final class Committer {
               Answer.Done _,
               Answer.Partial _,
               Answer.Size _,
+              Answer.Outdated _,
               Answer.Changes _,
               Answer.MetaConflict _ ->
               throw new AssertionError("a commit was answered " + answer);

@@ -14,6 +14,7 @@ public final class EnclosingStatement implements AutoCloseable {
   private final long step;
   private final boolean hasRead;
   private final boolean first;
+  private final boolean locksExplicitly;
   private final @Nullable Timestamp snapshot;
 
   EnclosingStatement(TransactionState state) {
@@ -22,6 +23,7 @@ public final class EnclosingStatement implements AutoCloseable {
     this.step = state.statementStep;
     this.hasRead = state.statementHasRead;
     this.first = state.inFirstStatement;
+    this.locksExplicitly = state.locksExplicitly;
     this.snapshot =
         state.isolation == IsolationLevel.READ_COMMITTED ? state.snapshot() : state.keptSnapshot;
     state.ahead.end();
@@ -36,6 +38,7 @@ public final class EnclosingStatement implements AutoCloseable {
     state.statementStep = step;
     state.statementHasRead |= hasRead;
     state.inFirstStatement = first;
+    state.locksExplicitly = locksExplicitly;
     state.keptSnapshot = snapshot;
   }
 }

@@ -71,7 +71,7 @@ record Flush(TransactionHeader header, List<List<Write>> layers, @Nullable Key c
   private static Request request(Write write, boolean oldest) {
     byte[] value = write.value();
     if (oldest || value == null) {
-      return CommitPlan.request(write);
+      return CommitPlan.request(write, null);
     }
     return new Request.Put(write.key(), value, write.sequence(), write.readAt());
   }

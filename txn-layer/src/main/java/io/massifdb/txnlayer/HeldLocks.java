@@ -10,6 +10,7 @@ import io.massifdb.kvapi.TransactionId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The row locks of a transaction in the order of their steps, so that it can give back those since
  * a step. Beyond a limit, locks are not listed and stay to the end. Confined to the transaction's
- * thread, except {@link #addTo}.
+ * thread, except {@link #addTo} and {@link #isOnlyLocked}.
  */
 final class HeldLocks {
   /** So many locks of a transaction are reclaimed in a range, and confirmed at its commit. */
@@ -33,7 +34,18 @@ final class HeldLocks {
   /** From this step on, the lists are incomplete. */
   private long fullSince = Long.MAX_VALUE;
 
-  private record Grant(LockStrength strength, long step, Timestamp since, @Nullable Grant weaker) {}
+  /** The explicitly locked rows that are written or about to be, and their steps. */
+  private final Map<Key, Long> changed = new ConcurrentSkipListMap<>();
+
+  private final List<Key> changedInOrder = new ArrayList<>();
+
+  /** {@code explicit}: a query has taken this lock, or a weaker one. */
+  private record Grant(
+      LockStrength strength,
+      long step,
+      Timestamp since,
+      boolean explicit,
+      @Nullable Grant weaker) {}
 
   private record Asked(KeySpan span, LockStrength strength, long step) {}
 
@@ -56,8 +68,32 @@ final class HeldLocks {
       }
       Grant weaker = granted.get(key);
       granted.put(
-          key, new Grant(strength, step, weaker == null ? state.snapshot() : weaker.since, weaker));
+          key,
+          new Grant(
+              strength,
+              step,
+              weaker == null ? state.snapshot() : weaker.since,
+              state.locksExplicitly || (weaker != null && weaker.explicit),
+              weaker));
+      if (weaker != null && !weaker.explicit && weaker.strength.isExclusive()) {
+        changes(key);
+      }
     }
+    if (strength.isExclusive() && !state.locksExplicitly) {
+      changes(key);
+    }
+  }
+
+  void changes(Key key) {
+    Grant grant = granted.get(key);
+    if (grant != null && grant.explicit && changed.putIfAbsent(key, state.nextStep()) == null) {
+      changedInOrder.add(key);
+    }
+  }
+
+  boolean isOnlyLocked(Key key) {
+    Grant grant = granted.get(key);
+    return grant != null && grant.explicit && !changed.containsKey(key);
   }
 
   private boolean lists(Key key, long step) {
@@ -112,6 +148,10 @@ final class HeldLocks {
     Set<Request> releases = new LinkedHashSet<>();
     while (!asked.isEmpty() && asked.getLast().step > step) {
       undo(asked.removeLast(), step, releases);
+    }
+    while (!changedInOrder.isEmpty()
+        && changed.getOrDefault(changedInOrder.getLast(), step) > step) {
+      changed.remove(changedInOrder.removeLast());
     }
     if (fullSince > step) {
       fullSince = Long.MAX_VALUE;

@@ -61,8 +61,9 @@ final class LockingGets {
     for (RoutedAnswer routed : answers) {
       Request.Get get = (Request.Get) routed.request();
       boolean declined =
-          routed.answer() instanceof Answer.Value row
-              && !get.condition().locks(row.value() != null);
+          routed.answer() instanceof Answer.Outdated
+              || (routed.answer() instanceof Answer.Value row
+                  && !get.condition().locks(row.value() != null));
       if (get.lock() != LockStrength.NONE && !declined) {
         state.noteLocked(get.span(), get.lock());
       }
@@ -83,11 +84,13 @@ final class LockingGets {
       return get.condition().locks(present)
           && (present || get.waitPolicy() != WaitPolicy.SKIP_LOCKED);
     }
-    return isAnswered(routed) && get.condition() != LockCondition.IF_ABSENT;
+    return isRefused(routed, Answer.Reason.NEWER_VERSION)
+        && get.condition() != LockCondition.IF_ABSENT;
   }
 
   private static boolean isAnswered(RoutedAnswer routed) {
     return routed.answer() instanceof Answer.Value
+        || routed.answer() instanceof Answer.Outdated
         || isRefused(routed, Answer.Reason.NEWER_VERSION);
   }
 

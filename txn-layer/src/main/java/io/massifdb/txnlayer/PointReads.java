@@ -2,8 +2,10 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Answer.Reason;
+import io.massifdb.kvapi.Departure;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
@@ -15,7 +17,9 @@ import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,9 @@ final class PointReads {
   private final SnapshotMover mover;
   private final LockingGets gets;
   private final SpeculativeLocks speculative;
+
+  /** What the round of {@link #lockNewest} was told. */
+  private final Map<Key, Departure> departures = new HashMap<>();
 
   PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
     this.speculative = speculative;
@@ -75,18 +82,34 @@ final class PointReads {
         state.hasConditionalLocks ? condition : LockCondition.ALWAYS);
   }
 
-  /** See {@link Transaction#lockRows}. */
-  List<byte @Nullable []> lockNewest(
+  /** See {@link Transaction#followRows}. */
+  List<@Nullable KeyValue> lockNewest(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
-    Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
+    Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_SAME_ROW);
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
     List<Integer> open = fillKnown(keys, values, state.statementStart, spec);
-    List<Integer> changed =
+    departures.clear();
+    List<Integer> outdated =
         open.isEmpty() ? open : round(keys, open, values, state.statementStart, spec, true);
+    List<Key> present = new ArrayList<>(keys);
+    List<Integer> changed = new ArrayList<>();
+    for (int i : outdated) {
+      Departure departure = departures.get(keys.get(i));
+      Key key =
+          departure == null
+              ? keys.get(i)
+              : new RowFollower(state, mover).follow(departure, spec.lock(), waitPolicy, searched);
+      if (key != null) {
+        present.set(i, key);
+        changed.add(i);
+      }
+    }
     if (!changed.isEmpty()) {
       state.advancePresent();
+      Spec locked = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
       List<byte @Nullable []> newest =
-          state.atPresent(() -> get(changed.stream().map(keys::get).toList(), spec));
+          state.atPresent(() -> get(changed.stream().map(present::get).toList(), locked));
+      // An older node does not tell of departures.
       if (searched
           && waitPolicy != WaitPolicy.SKIP_LOCKED
           && newest.contains(null)
@@ -97,7 +120,7 @@ final class PointReads {
         values[changed.get(i)] = newest.get(i);
       }
     }
-    return Arrays.asList(values);
+    return KeyValue.ofPresent(present, Arrays.asList(values));
   }
 
   /** A check under exclusive locks that reads above S where it must, and leaves S alone. */
@@ -271,7 +294,10 @@ final class PointReads {
         return null;
       }
       Answer answer = answers.getFirst();
-      boolean isDone = answer instanceof Answer.Value || isRefused(answer, Reason.NEWER_VERSION);
+      boolean isDone =
+          answer instanceof Answer.Value
+              || answer instanceof Answer.Outdated
+              || isRefused(answer, Reason.NEWER_VERSION);
       if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
         if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
           state.noteLocked(
@@ -388,6 +414,10 @@ final class PointReads {
         if (counts) {
           read.add(routed);
         }
+      } else if (routed.answer() instanceof Answer.Outdated outdated) {
+        departures.put(keys.get(at), outdated.departures().getFirst());
+        state.noteRead(routed.request().span(), false);
+        again.add(at);
       } else if (mustMove(routed.answer(), spec) && counts) {
         again.add(at);
       }

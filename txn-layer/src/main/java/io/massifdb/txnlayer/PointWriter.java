@@ -40,7 +40,8 @@ final class PointWriter {
     this.header = new TransactionHeader(state.id(), key, state.gateway.self(), state.snapshot());
     this.requests =
         List.of(
-            new Request.PointWrite(key, program, 1),
+            new Request.PointWrite(
+                key, program, 1, state.isolation == IsolationLevel.READ_COMMITTED),
             new Request.EndTransaction(
                 key, new CommitForm.OnePhase(List.of(), false, state.limit.get())));
     this.record = new OwnRecord(state.gateway, header, key, List.of(KeySpan.of(key)));
@@ -78,6 +79,12 @@ final class PointWriter {
       }
       case Answer.ProgramFailed _ ->
           afterLoss ? afterLoss(lostReply()) : new PointWriteResult.Declined();
+      case Answer.Outdated _ -> {
+        if (afterLoss) {
+          yield afterLoss(new RowMovedException());
+        }
+        throw new RowMovedException();
+      }
       case Answer.Unknown _ -> afterLoss(lostReply());
       case Answer first -> refused(explains(end) ? end : first, end, afterLoss);
     };

@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Departure;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -16,8 +17,11 @@ import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,16 +64,8 @@ final class RangeScanCursor implements ScanCursor {
   /** Rows that matched at S and are locked, whose newest versions come before the next page. */
   private final Deque<RangeScanCursor> retests = new ArrayDeque<>();
 
-  private Pass pass = Pass.USUAL;
-
-  /** How the next page is read. Only a locking scan at READ COMMITTED leaves the usual way. */
-  private enum Pass {
-    USUAL,
-    /** Its rows are locked, and some have changed. The weakest lock names them all the same. */
-    FOR_KEYS,
-    /** It cannot be had at the statement's snapshot. */
-    AT_PRESENT
-  }
+  /** The next page of a locking scan cannot be had at the statement's snapshot. */
+  private boolean atPresent;
 
   RangeScanCursor(
       TransactionState state,
@@ -107,7 +103,7 @@ final class RangeScanCursor implements ScanCursor {
         pageRows = fittingRows;
       }
       ScanChunk chunk =
-          pass == Pass.AT_PRESENT || spec.seesOwnStatement()
+          atPresent || spec.seesOwnStatement()
               ? state.<@Nullable ScanChunk>atPresent(() -> page(todo))
               : page(todo);
       if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs) && pairs.isEmpty()) {
@@ -134,39 +130,49 @@ final class RangeScanCursor implements ScanCursor {
 
   /** The page's rows are locked, and one has a version above S. */
   private void metNewerVersion() {
-    if (state.isolation != IsolationLevel.READ_COMMITTED
-        || state.readsPresent
-        || spec.program() == null
-        || spec.guard()) {
-      mover.move();
-    } else if (pass == Pass.USUAL
-        && state.hasKeyLocks
-        && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
-      if (spec.reverse() && (pageRows == 0 || pageRows > FITTING_ROWS_FIRST)) {
-        fittingRows = FITTING_ROWS_FIRST; // each row of the page will take a request
-      } else {
-        pass = Pass.FOR_KEYS;
-      }
-    } else if (state.mayRestart.getAsBoolean()) {
-      // A row that is gone may have another key now, which only a later snapshot shows.
-      pass = Pass.USUAL;
+    if (!mayRetest() || state.mayRestart.getAsBoolean()) {
       mover.move();
     } else {
-      pass = Pass.AT_PRESENT;
+      atPresent = true;
       state.advancePresent();
     }
   }
 
-  private void retest(List<Key> keys) {
-    if (keys.isEmpty()) {
+  private boolean mayRetest() {
+    return state.isolation == IsolationLevel.READ_COMMITTED
+        && !state.readsPresent
+        && spec.program() != null
+        && !spec.guard();
+  }
+
+  /** Has the newest versions of the page's rows tested again, in the order of the snapshot. */
+  private void retest(KeySpans part, Answer.Outdated page) {
+    if (spec.reverse() && page.rows().size() > FITTING_ROWS_FIRST) {
+      fittingRows = FITTING_ROWS_FIRST; // Each row of the page will take a request.
       return;
     }
-    state.advancePresent();
+    advance(part, page.resume(), 0, page.visited());
+    Map<Key, Departure> departures = new HashMap<>();
+    page.departures().forEach(it -> departures.put(it.key(), it));
     // Several spans are read in key order only.
-    List<List<Key>> groups = spec.reverse() ? keys.stream().map(List::of).toList() : List.of(keys);
-    for (List<Key> group : groups) {
-      retests.add(new RangeScanCursor(state, mover, behind, speculative, spec.ofRows(group)));
+    List<List<Key>> runs = new ArrayList<>();
+    for (Key found : page.rows()) {
+      Departure departure = departures.get(found);
+      Key key =
+          departure == null
+              ? found
+              : new RowFollower(state, mover)
+                  .follow(departure, spec.lock(), spec.waitPolicy(), /* searched= */ true);
+      if (key != null && spec.spans().contains(key)) {
+        if (runs.isEmpty() || runs.getLast().getLast().compareTo(key) >= 0) {
+          runs.add(new ArrayList<>());
+        }
+        runs.getLast().add(key);
+      }
     }
+    state.advancePresent();
+    runs.forEach(run ->
+        retests.add(new RangeScanCursor(state, mover, behind, speculative, spec.ofRows(run))));
   }
 
   @Override
@@ -313,8 +319,7 @@ final class RangeScanCursor implements ScanCursor {
   }
 
   private Request request(KeySpans part, long rowLimit, List<KeyValue> overlay) {
-    LockStrength lock = pass == Pass.FOR_KEYS ? LockStrength.KEY_SHARED : spec.lock();
-    return request(part, rowLimit, overlay, lock, spec.waitPolicy());
+    return request(part, rowLimit, overlay, spec.lock(), spec.waitPolicy());
   }
 
   private Request request(
@@ -332,7 +337,10 @@ final class RangeScanCursor implements ScanCursor {
         lock,
         waitPolicy,
         List.copyOf(overlay),
-        lock == LockStrength.SPECULATIVE ? null : rowKeys);
+        lock == LockStrength.SPECULATIVE ? null : rowKeys,
+        // A worker that retested each row which others have taken from a queue might never catch
+        // up.
+        lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest());
   }
 
   /** A scan of everything in a span, by a transaction that wrote nothing. */
@@ -412,14 +420,12 @@ final class RangeScanCursor implements ScanCursor {
       advance(part, resume, pairs.size(), pairs.size());
       return new ScanChunk.Pairs(pairs);
     }
+    if (answer instanceof Answer.Outdated page) {
+      retest(part, page);
+      return null;
+    }
     if (answer instanceof Answer.Output page) {
-      boolean forKeys = pass == Pass.FOR_KEYS;
-      pass = Pass.USUAL;
-      if (forKeys) {
-        advance(part, page.resume(), 0, page.visited());
-        retest(page.locked());
-        return null;
-      }
+      atPresent = false;
       page.locked().forEach(this::noteRow);
       if (rowKeys != null) {
         behind.keep(page.rowsBehind());

@@ -182,9 +182,10 @@ final class ReadAhead {
       Request.Get get = (Request.Get) request;
       Fetched known = find(get.key(), get.lock());
       if (known != null
-          && get.condition() == LockCondition.IF_ABSENT
+          && (get.condition() == LockCondition.IF_ABSENT
+              || get.condition() == LockCondition.IF_SAME_ROW)
           && !(known.answer instanceof Answer.Value)) {
-        return null; // a change of the row's other columns would not count
+        return null; // The range must tell what kind of change it was.
       }
       // Only a read with a lock can be told of a newer version.
       if (known == null

@@ -67,6 +67,8 @@ public final class StatementView implements AutoCloseable {
     Timestamp kept = state.keptSnapshot;
     BooleanSupplier mayRestart = state.mayRestart;
     long step = state.step();
+    boolean explicit = state.locksExplicitly;
+    state.locksExplicitly = true;
     state.mayRestart = () -> false;
     state.statementStart = seen;
     state.keptSnapshot = snapshot;
@@ -75,6 +77,7 @@ public final class StatementView implements AutoCloseable {
     } finally {
       state.keptSnapshot = kept;
       state.mayRestart = mayRestart;
+      state.locksExplicitly = explicit;
       if (state.step() != step) {
         state.lastingStep = state.step();
       }

@@ -3,7 +3,9 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
@@ -77,6 +79,9 @@ public interface Transaction {
    */
   void beginStatement();
 
+  /** The running statement takes its locks for their own sake, and not to write the rows. */
+  void locksExplicitly();
+
   /**
    * After {@link StatementRetryException}: forgets the statement's writes, takes a fresh snapshot.
    */
@@ -133,13 +138,14 @@ public interface Transaction {
   List<Boolean> arePresent(List<Key> keys);
 
   /**
-   * Locks the rows that exist at S. At READ COMMITTED it returns their newest versions, which the
-   * caller must test again, and the statement keeps its snapshot.
+   * Locks the rows that exist at S. At READ COMMITTED it returns their newest versions under their
+   * present keys, which the caller must test again, and the statement keeps its snapshot. A row
+   * that was deleted is null, whatever has its key now.
    *
    * @param searched the rows were found by other columns, so one that is gone may still match under
    *     another key
    */
-  List<byte @Nullable []> lockRows(
+  List<@Nullable KeyValue> followRows(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched);
 
   /**
@@ -251,6 +257,9 @@ public interface Transaction {
 
   /** {@code readAt}: S of the read of this row, null for a blind delete. */
   void delete(Key key, @Nullable Timestamp readAt);
+
+  /** The row that the running statement has deleted under the key lives on elsewhere. */
+  void moved(Key from, RowFate fate);
 
   /** True when something was written and not rolled back. */
   boolean hasWrites();

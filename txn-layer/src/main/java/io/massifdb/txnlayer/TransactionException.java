@@ -8,6 +8,7 @@ package io.massifdb.txnlayer;
 public abstract sealed class TransactionException extends RuntimeException
     permits TransactionRetryException,
         StatementRetryException,
+        RowMovedException,
         DeadlockException,
         ConditionFailedException,
         LockNotAvailableException,

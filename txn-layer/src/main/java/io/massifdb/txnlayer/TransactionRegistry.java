@@ -1,23 +1,18 @@
 package io.massifdb.txnlayer;
 
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.ReclaimedLock;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.TransactionStatusSource;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
-import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.txnlayer.leader.MessageCodec;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
@@ -56,6 +51,11 @@ public final class TransactionRegistry {
     return locks;
   }
 
+  List<Key> onlyLocked(TransactionId id, List<Key> rows) {
+    HeldLocks held = locking.get(id);
+    return held == null ? List.of() : rows.stream().filter(held::isOnlyLocked).toList();
+  }
+
   /** To be called before a transaction is begun by a range; closed when it is registered. */
   Beginnings.OnItsWay beginning() {
     return beginnings.send();
@@ -82,7 +82,9 @@ public final class TransactionRegistry {
     return (from, payload, reply) -> {
       TransactionId id;
       KeySpan span;
+      List<Key> rows;
       try {
+        rows = MessageCodec.statusRows(payload);
         span = MessageCodec.locksSpan(payload);
         id = MessageCodec.statusTransaction(payload);
       } catch (RuntimeException e) {
@@ -91,42 +93,13 @@ public final class TransactionRegistry {
       }
       reply.ok(
           span == null
-              ? MessageCodec.statusReply(isAlive(id))
+              ? MessageCodec.statusReply(isAlive(id), onlyLocked(id, rows))
               : MessageCodec.locksReply(locksIn(span)));
     };
   }
 
   /** Asks the registry of any node; in doubt a transaction is alive. */
   public TransactionStatusSource statusSource(Transport transport, Clock clock) {
-    return (gateway, transaction) ->
-        gateway.equals(transport.self())
-            ? standing(isAlive(transaction))
-            : ask(transport, clock, gateway, transaction);
-  }
-
-  private static CoordinatorStanding standing(boolean alive) {
-    return alive ? CoordinatorStanding.ALIVE : CoordinatorStanding.ENDED;
-  }
-
-  private static CoordinatorStanding ask(
-      Transport transport, Clock clock, NodeId gateway, TransactionId transaction) {
-    Duration timeout = Duration.ofMillis(500);
-    CompletableFuture<byte[]> reply =
-        transport.call(
-            gateway,
-            Transport.Channel.TRANSACTION_STATUS,
-            MessageCodec.statusRequest(transaction),
-            timeout);
-    try {
-      return clock.await(reply, timeout)
-          ? standing(MessageCodec.statusAlive(reply.join()))
-          : CoordinatorStanding.SILENT;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return CoordinatorStanding.ALIVE;
-    } catch (CompletionException e) {
-      boolean refused = e.getCause() instanceof TransportException failure && !failure.sent();
-      return refused ? CoordinatorStanding.UNREACHABLE : CoordinatorStanding.SILENT;
-    }
+    return new GatewayInquiries(this, transport, clock);
   }
 }

@@ -59,6 +59,10 @@ final class TransactionState {
   final Guards guards = new Guards(this);
   final RepeatableChecks checks;
   final HeldLocks held = new HeldLocks(this);
+  final LeftKeys left = new LeftKeys(this);
+
+  /** See {@link Transaction#locksExplicitly}. */
+  boolean locksExplicitly;
 
   /** Numbers locks and guards in their order. */
   private long step;

@@ -71,6 +71,7 @@ sealed interface Verdict {
             Answer.InPlace _,
             Answer.Partial _,
             Answer.Size _,
+            Answer.Outdated _,
             Answer.Changes _,
             Answer.MetaConflict _ ->
             throw new AssertionError("a write was answered " + answer);

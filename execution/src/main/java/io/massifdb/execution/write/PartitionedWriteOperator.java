@@ -13,6 +13,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.planner.plan.PartitionTarget;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
@@ -227,6 +228,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
             lockLeaving(target, leaving);
             Batch removed = leaves.run(requireNonNull(target.delete()), leaving);
             append(removed, moved);
+            noteMoved(target, removed);
             IntStream.range(0, removed.size()).forEach(i -> movedFrom.add(leaving.row(i)));
           }
           Batch staying = byStaying.get(1);
@@ -256,8 +258,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
     }
   }
 
-  /// The rows were locked for an update, which admits those who refer to their keys.
-  private void lockLeaving(PartitionTarget target, Batch pairs) {
+  /// The old rows, with the columns of their leaf.
+  private RowWrites oldRows(PartitionTarget target, Batch pairs) {
     Batch old =
         new Batch(
             pairs.rowCount(),
@@ -265,17 +267,30 @@ public final class PartitionedWriteOperator extends WritingOperator {
             pairs.selection(),
             pairs.size());
     Expressions inLeaf = new Expressions(requireNonNull(target.insert()).row());
-    RowWrites rows =
-        new RowWrites(
-            new Batch(
-                old.rowCount(),
-                inLeaf.evaluate(old, context.evaluation()),
-                old.selection(),
-                old.size()));
+    return new RowWrites(
+        new Batch(
+            old.rowCount(),
+            inLeaf.evaluate(old, context.evaluation()),
+            old.selection(),
+            old.size()));
+  }
+
+  private void noteMoved(PartitionTarget target, Batch pairs) {
+    RowWrites rows = oldRows(target, pairs);
+    for (int i = 0; i < pairs.size(); i++) {
+      context
+          .data()
+          .moved(target.table().primary().key(rows.row(i)), RowFate.Gone.TO_OTHER_PARTITION);
+    }
+  }
+
+  /// The rows were locked for an update, which admits those who refer to their keys.
+  private void lockLeaving(PartitionTarget target, Batch pairs) {
+    RowWrites rows = oldRows(target, pairs);
     LeavingKeys keys =
         new LeavingKeys(
             target.table(), requireNonNull(target.update()).referenced(), context.data());
-    IntStream.range(0, old.size()).forEach(i -> keys.moved(rows.row(i)));
+    IntStream.range(0, pairs.size()).forEach(i -> keys.moved(rows.row(i)));
     keys.lock();
   }
 

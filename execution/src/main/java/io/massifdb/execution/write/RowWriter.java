@@ -7,6 +7,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.RowFate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -222,6 +223,9 @@ final class RowWriter {
         continue;
       }
       if (!index.includes(oldRow) || replaces(index, oldRow, newRow)) {
+        if (index.primary()) {
+          data.moved(index.key(oldRow), new RowFate.Moved(index.key(newRow)));
+        }
         insert(index, newRow);
         continue;
       }

@@ -46,6 +46,7 @@ final class RequestCodec {
               KvProto.PointWrite.newBuilder()
                   .setKey(PartsCodec.bytes(write.key()))
                   .setProgram(PartsCodec.bytes(write.program()))
+                  .setOfSnapshot(write.ofSnapshot())
                   .setSequence(write.sequence()));
       case Request.EndTransaction end -> builder.setEndTransaction(end(end));
       case Request.PushTransaction push ->
@@ -139,7 +140,8 @@ final class RequestCodec {
             PartsCodec.key(put.getKey()),
             put.getValue().toByteArray(),
             put.getSequence(),
-            put.hasReadAt() ? new Timestamp(put.getReadAt()) : null);
+            put.hasReadAt() ? new Timestamp(put.getReadAt()) : null,
+            put.hasFate() ? RowFateCodec.fate(put.getFate()) : null);
       }
       case CONDITIONAL_PUT -> {
         KvProto.ConditionalPut put = request.getConditionalPut();
@@ -151,12 +153,16 @@ final class RequestCodec {
         yield new Request.Delete(
             PartsCodec.key(delete.getKey()),
             delete.getSequence(),
-            delete.hasReadAt() ? new Timestamp(delete.getReadAt()) : null);
+            delete.hasReadAt() ? new Timestamp(delete.getReadAt()) : null,
+            delete.hasFate() ? RowFateCodec.fate(delete.getFate()) : null);
       }
       case POINT_WRITE -> {
         KvProto.PointWrite write = request.getPointWrite();
         yield new Request.PointWrite(
-            PartsCodec.key(write.getKey()), write.getProgram().toByteArray(), write.getSequence());
+            PartsCodec.key(write.getKey()),
+            write.getProgram().toByteArray(),
+            write.getSequence(),
+            write.getOfSnapshot());
       }
       case END_TRANSACTION -> end(request.getEndTransaction());
       case PUSH_TRANSACTION -> {
@@ -279,6 +285,7 @@ final class RequestCodec {
             .setSpan(PartsCodec.span(scan.spans().all().getFirst()))
             .setReverse(scan.reverse())
             .setRowLimit(scan.rowLimit())
+            .setFollowsRows(scan.followsRows())
             .setByteLimit(scan.byteLimit())
             .setLock(lock(scan.lock()))
             .setSpeculative(scan.lock() == LockStrength.SPECULATIVE)
@@ -318,7 +325,8 @@ final class RequestCodec {
         lock(scan.getLock(), scan.getSpeculative()),
         wait(scan.getWaitPolicy()),
         PartsCodec.pairs(scan.getOverlayList()),
-        scan.hasRowKeys() ? scan.getRowKeys().toByteArray() : null);
+        scan.hasRowKeys() ? scan.getRowKeys().toByteArray() : null,
+        scan.getFollowsRows());
   }
 
   private static KvProto.Put put(Request.Put put) {
@@ -327,6 +335,9 @@ final class RequestCodec {
             .setKey(PartsCodec.bytes(put.key()))
             .setValue(PartsCodec.bytes(put.value()))
             .setSequence(put.sequence());
+    if (put.fate() != null) {
+      builder.setFate(RowFateCodec.fate(put.fate()));
+    }
     Timestamp readAt = put.readAt();
     if (readAt != null) {
       builder.setReadAt(readAt.value());
@@ -339,6 +350,9 @@ final class RequestCodec {
         KvProto.Delete.newBuilder()
             .setKey(PartsCodec.bytes(delete.key()))
             .setSequence(delete.sequence());
+    if (delete.fate() != null) {
+      builder.setFate(RowFateCodec.fate(delete.fate()));
+    }
     Timestamp readAt = delete.readAt();
     if (readAt != null) {
       builder.setReadAt(readAt.value());
@@ -486,12 +500,17 @@ final class RequestCodec {
             .setWaitPolicy(wait(get.waitPolicy()));
     return get.condition() == LockCondition.ALWAYS
         ? builder
-        : builder.setLockIfPresent(get.condition() == LockCondition.IF_PRESENT);
+        : builder
+            .setLockIfPresent(get.condition() != LockCondition.IF_ABSENT)
+            .setFollowsRows(get.condition() == LockCondition.IF_SAME_ROW);
   }
 
   private static LockCondition condition(KvProto.Get get) {
     if (!get.hasLockIfPresent()) {
       return LockCondition.ALWAYS;
+    }
+    if (get.getFollowsRows()) {
+      return LockCondition.IF_SAME_ROW;
     }
     return get.getLockIfPresent() ? LockCondition.IF_PRESENT : LockCondition.IF_ABSENT;
   }

@@ -1,6 +1,7 @@
 package io.massifdb.kvapi.port;
 
 import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.ReclaimedLock;
@@ -16,6 +17,13 @@ public interface TransactionStatusSource {
   /** Whether the gateway is known to answer nothing any more. Does not block. */
   default boolean isLost(NodeId gateway) {
     return false;
+  }
+
+  /**
+   * Those of the keys that the transaction has locked without changing their rows; in doubt none.
+   */
+  default List<Key> onlyLocked(NodeId gateway, TransactionId transaction, List<Key> keys) {
+    return List.of();
   }
 
   /** The row locks in the span, of all gateways that answer soon, latest first. */

@@ -214,6 +214,15 @@ public final class ConcurrencyControl {
     }
   }
 
+  public boolean hasWaiters(Key key) {
+    mutex.lock();
+    try {
+      return locks.hasWaiters(key);
+    } finally {
+      mutex.unlock();
+    }
+  }
+
   public boolean isHeldSince(TransactionId transaction, Key key, Timestamp since) {
     mutex.lock();
     try {

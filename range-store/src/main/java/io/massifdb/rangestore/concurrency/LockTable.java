@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * reader: it waits for intents alone and holds nothing when it is woken.
  *
  * <p>KEY_SHARED conflicts only with EXCLUSIVE and with an intent that deletes, and NO_KEY_EXCLUSIVE
- * with everything else. As in PostgreSQL, these two do not queue unless a holder is in their way.
+ * with everything else. As in PostgreSQL, these two and SHARED do not queue unless a holder is in
+ * their way.
  *
  * <p>A SPECULATIVE claim waits for every earlier waiter and every holder but those of KEY_SHARED.
  * Only other such claims wait for it.
@@ -138,6 +139,11 @@ final class LockTable {
       queues.remove(claim.key());
     }
     return true;
+  }
+
+  boolean hasWaiters(Key key) {
+    Queue queue = queues.get(key);
+    return queue != null && !queue.waiters.isEmpty();
   }
 
   /** Would the claim have to wait? */
@@ -491,9 +497,12 @@ final class LockTable {
             new Holder(holder.transaction(), LockStrength.SPECULATIVE, holder.holding(), null));
       }
     }
+    boolean arrives = position == queue.waiters.size();
     boolean overtakes =
         claim.strength() == LockStrength.KEY_SHARED
-            || (claim.strength() == LockStrength.NO_KEY_EXCLUSIVE && blockers.isEmpty());
+            || (blockers.isEmpty()
+                && (claim.strength() == LockStrength.NO_KEY_EXCLUSIVE
+                    || (claim.strength() == LockStrength.SHARED && arrives)));
     if (own == null && !overtakes) {
       addEarlier(queue.waiters.subList(0, position), claim, blockers);
     }

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -148,6 +149,26 @@ public final class MvccReader {
       }
       return null;
     }
+  }
+
+  /** Returns the result for the oldest version of the key above {@code after} that has one. */
+  public <T> @Nullable T firstAfter(Key key, Timestamp after, Function<Version, @Nullable T> test) {
+    T found = null;
+    byte[] lower = VersionKey.encode(key, Timestamp.MAX);
+    for (Family family :
+        after.isAfter(source.history().threshold())
+            ? List.of(Family.DATA)
+            : List.of(Family.DATA, Family.HISTORY)) {
+      try (EngineIterator iterator =
+          engine.iterator(family, lower, VersionKey.encode(key, after))) {
+        for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
+          T result =
+              test.apply(Version.decode(VersionKey.timestampOf(iterator.key()), iterator.value()));
+          found = result == null ? found : result;
+        }
+      }
+    }
+    return found;
   }
 
   /** Is there a version of another transaction in (from, to] in the span? */

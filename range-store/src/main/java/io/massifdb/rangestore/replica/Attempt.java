@@ -22,6 +22,7 @@ final class Attempt {
   private final StoreIntents store;
   private final Map<TransactionId, Timestamp> floors = new HashMap<>();
   private final Set<Key> skipped = new HashSet<>();
+  private final Set<Key> awaited = new HashSet<>();
 
   /** Kept here too, since the store may forget a fate between two looks at one intent. */
   private final Map<TransactionId, Fate> fates = new HashMap<>();
@@ -46,6 +47,18 @@ final class Attempt {
   /** Null while the transaction is not known to have ended. */
   @Nullable Fate fate(TransactionId transaction) {
     return fates.computeIfAbsent(transaction, store.finished()::find);
+  }
+
+  RowFates rowFates() {
+    return store.rowFates();
+  }
+
+  void awaits(Key key) {
+    awaited.add(key);
+  }
+
+  boolean hasAwaited(Key key) {
+    return awaited.contains(key);
   }
 
   /** Leave this row out (SKIP LOCKED met a live intent). */

@@ -6,9 +6,9 @@ import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
@@ -23,7 +23,6 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.ContentionNotes;
 import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.Intent;
-import io.massifdb.rangestore.mvcc.MvccReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -51,6 +50,8 @@ final class BatchExecution {
   private final List<Key> scopedLocks = new ArrayList<>();
   private final List<Key> writtenKeys;
   private final boolean begins;
+  private final DuplicateWaits duplicates;
+  private final LocksInTheWay locks;
 
   /** Its command is on the way or applied, so no refusal may be answered. */
   private boolean inDoubt;
@@ -87,6 +88,8 @@ final class BatchExecution {
         writtenKeys.add(request.span().start());
       }
     }
+    duplicates = new DuplicateWaits(replica, batch);
+    locks = new LocksInTheWay(replica, batch, writtenKeys, duplicates);
   }
 
   /** The batch has waited so long for its begin timestamp. */
@@ -171,6 +174,13 @@ final class BatchExecution {
 
   private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)
       throws InterruptedException {
+    if (obstacle.wish() == Turn.Wish.DUPLICATE && duplicates.passes(obstacle.key())) {
+      return null;
+    }
+    duplicates.forget();
+    if (obstacle.wish() != Turn.Wish.READ) {
+      attempt.awaits(obstacle.key());
+    }
     // A request that waits holds nothing that only it needs: two of them would wait for each other.
     releaseScopedLocks();
     if (obstacle.scoped()) {
@@ -286,10 +296,11 @@ final class BatchExecution {
     if (way != null) {
       return way;
     }
-    Obstacle locked = lockedKey();
+    Obstacle locked = locks.lockedKey();
     if (locked != null) {
       return new Round.Met(locked);
     }
+    noteFates(tenure);
     ClosingTracker.Hold closing =
         writtenKeys.isEmpty() ? null : tenure.closing().enter(header().readTimestamp());
     try {
@@ -334,6 +345,25 @@ final class BatchExecution {
     return propose(tenure, turn, answers, hold, closing);
   }
 
+  private void noteFates(Tenure tenure) {
+    for (Request request : batch.requests()) {
+      RowFate fate =
+          request instanceof Request.Put put
+              ? put.fate()
+              : request instanceof Request.Delete delete ? delete.fate() : null;
+      if (fate == null) {
+        continue;
+      }
+      Key key = request.span().start();
+      attempt.rowFates().note(key, header().id(), fate);
+      // Waiters have left no mark, and must not find the row's successor in their snapshots.
+      if ((request instanceof Request.Put || fate != RowFate.Gone.DELETED)
+          && replica.concurrency().hasWaiters(key)) {
+        tenure.cache().add(request.span(), header().readTimestamp(), null);
+      }
+    }
+  }
+
   private boolean hasLostLock() {
     for (Request request : batch.requests()) {
       if (request instanceof Request.Refresh refresh
@@ -373,84 +403,11 @@ final class BatchExecution {
     }
     return begins
         ? new Round.Met(Obstacle.lock(key, lock, false, waitPolicy))
-        : new Round.GivesWay(key, hasUndecided());
+        : new Round.GivesWay(key, locks.hasUndecided());
   }
 
   private @Nullable Key firstSpeculatedOn(List<Key> keys) {
     return replica.concurrency().firstSpeculatedOn(header().id(), keys);
-  }
-
-  private @Nullable Obstacle lockedKey() {
-    if (batch.transaction() == null) {
-      return null;
-    }
-    // Looked at before the row is read: the mark of a read that has to wait would push the holder's
-    // commit above S, and so the version that the waiter finds in the end above its own.
-    for (Request request : batch.requests()) {
-      if (request instanceof Request.Get get && mustQueue(get)) {
-        return Obstacle.lock(get.key(), get.lock(), isUndecided(get), get.waitPolicy());
-      }
-      if (request instanceof Request.Scan scan && scan.lock() == LockStrength.SPECULATIVE) {
-        List<Key> points =
-            scan.spans().all().stream().filter(KeySpan::isPoint).map(KeySpan::start).toList();
-        Key key = firstBlocked(points, scan.lock());
-        if (key != null) {
-          return Obstacle.lock(key, scan.lock(), false, scan.waitPolicy());
-        }
-      }
-    }
-    Obstacle beforeWrite = lockedAmong(writtenKeys, LockStrength.NO_KEY_EXCLUSIVE);
-    if (beforeWrite != null || writtenKeys.isEmpty()) {
-      return beforeWrite;
-    }
-    List<Key> deleted = new ArrayList<>();
-    for (Request request : batch.requests()) {
-      if (request instanceof Request.Delete delete) {
-        deleted.add(delete.key());
-      }
-    }
-    return lockedAmong(deleted, LockStrength.EXCLUSIVE);
-  }
-
-  private boolean mustQueue(Request.Get get) {
-    if (get.lock() == LockStrength.NONE
-        || get.waitPolicy() == WaitPolicy.SKIP_LOCKED
-        || firstBlocked(List.of(get.key()), get.lock()) == null) {
-      return false;
-    }
-    MvccReader reader = replica.reader();
-    return switch (get.condition()) {
-      case ALWAYS -> true;
-      // A statement of several rows first asks without waiting. Its marks are wanted: they keep the
-      // holder's other changes out of its snapshot.
-      case IF_PRESENT ->
-          get.waitPolicy() == WaitPolicy.WAIT
-              && ReadEvaluation.isPresent(reader, get.key(), header().readTimestamp());
-      case IF_ABSENT -> reader.newest(get.key()) == null;
-    };
-  }
-
-  /**
-   * Whether only its evaluation tells which keys the request locks. A lock that it gets by waiting
-   * before that must not outlast it, nor be held while it waits for an earlier key.
-   */
-  private static boolean isUndecided(Request request) {
-    return (request instanceof Request.Get get && get.condition() != LockCondition.ALWAYS)
-        || (request instanceof Request.Scan scan
-            && scan.lock().compareTo(LockStrength.SPECULATIVE) > 0);
-  }
-
-  private boolean hasUndecided() {
-    return batch.requests().stream().anyMatch(BatchExecution::isUndecided);
-  }
-
-  private @Nullable Obstacle lockedAmong(List<Key> written, LockStrength strength) {
-    Key key = written.isEmpty() ? null : firstBlocked(written, strength);
-    return key == null ? null : Obstacle.lock(key, strength, true, WaitPolicy.WAIT);
-  }
-
-  private @Nullable Key firstBlocked(List<Key> keys, LockStrength strength) {
-    return replica.concurrency().firstBlocked(header().id(), keys, strength);
   }
 
   private Turn turn(Tenure tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
@@ -497,7 +454,8 @@ final class BatchExecution {
 
   private boolean isSurelyLocked(Key key, LockStrength wanted) {
     boolean doubts = wanted == LockStrength.EXCLUSIVE && attempt.doubtsKeyShares();
-    return firstBlocked(List.of(key), doubts ? LockStrength.NO_KEY_EXCLUSIVE : wanted) != null;
+    return locks.firstBlocked(List.of(key), doubts ? LockStrength.NO_KEY_EXCLUSIVE : wanted)
+        != null;
   }
 
   private Round met(Turn turn) {
@@ -505,9 +463,13 @@ final class BatchExecution {
     if (conflict == null) {
       throw new AssertionError("evaluation without answers and without a conflict");
     }
+    if (conflict.intents().isEmpty()) {
+      return new Round.Met(
+          Obstacle.lock(writtenKeys.getFirst(), conflict.claim(), true, WaitPolicy.WAIT));
+    }
     Map.Entry<Key, Intent> first = conflict.intents().entrySet().iterator().next();
     replica.concurrency().intentFound(first.getKey(), first.getValue());
-    return new Round.Met(Obstacle.intents(conflict, hasUndecided()));
+    return new Round.Met(Obstacle.intents(conflict, locks.hasUndecided()));
   }
 
   /** Locks the rows that locking reads have found; an obstacle when one is not to be had now. */
@@ -517,7 +479,7 @@ final class BatchExecution {
     }
     Key deleted = turn.deletedByProgram;
     Obstacle beforeDeletion =
-        deleted == null ? null : lockedAmong(List.of(deleted), LockStrength.EXCLUSIVE);
+        deleted == null ? null : locks.lockedAmong(List.of(deleted), LockStrength.EXCLUSIVE);
     if (beforeDeletion != null) {
       return new Round.Met(beforeDeletion);
     }
@@ -527,13 +489,14 @@ final class BatchExecution {
       if (way != null) {
         return way;
       }
-      boolean free =
-          wish.onlyWaits()
-              ? firstBlocked(List.of(wish.key()), wish.strength()) == null
-              : replica.concurrency().tryLock(header, wish.key(), wish.strength());
-      if (!free) {
+      if (wish.onlyWaits()) {
+        Obstacle writer = duplicates.at(wish.key(), wish.waitPolicy());
+        if (writer != null) {
+          return new Round.Met(writer);
+        }
+      } else if (!replica.concurrency().tryLock(header, wish.key(), wish.strength())) {
         return new Round.Met(
-            Obstacle.lock(wish.key(), wish.strength(), hasUndecided(), wish.waitPolicy()));
+            Obstacle.lock(wish.key(), wish.strength(), locks.hasUndecided(), wish.waitPolicy()));
       }
       if (wish.newerWriter() != null) {
         note(Contention.changed(wish.key(), wish.newerWriter()));

@@ -254,7 +254,7 @@ final class ObstacleWait {
   private List<Key> needed(List<Key> keys) {
     return switch (obstacle.wish()) {
       case WRITE -> keys;
-      case LOCK -> keys.contains(obstacle.key()) ? List.of(obstacle.key()) : List.of();
+      case LOCK, DUPLICATE -> keys.contains(obstacle.key()) ? List.of(obstacle.key()) : List.of();
       case READ, REFRESH -> List.of();
     };
   }

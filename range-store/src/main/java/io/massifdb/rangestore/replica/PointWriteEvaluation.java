@@ -1,10 +1,14 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Departure;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.port.ScanEvaluator.RowChange;
 import io.massifdb.rangestore.mvcc.Intent;
@@ -12,6 +16,7 @@ import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.Version;
 import io.massifdb.rangestore.replica.PlannedWrite.Placement;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +48,22 @@ final class PointWriteEvaluation {
       Turn turn, Request.PointWrite write, int index, List<PlannedWrite> planned) {
     Key key = write.key();
     Intent intent = turn.reader.intent(key);
+    if (write.ofSnapshot()) {
+      Answer missed = missed(turn, write, intent);
+      if (missed != null && turn.isDiscarded()) {
+        planned.add(
+            new PlannedWrite(index, key, write.sequence(), null, new Placement.Ended(missed)));
+        return null;
+      }
+      if (missed != null || turn.conflict() != null) {
+        return missed;
+      }
+    }
     if (intent != null && !intent.isOf(turn.own())) {
       return turn.conflict(Turn.Conflict.ofWrite(key, intent));
+    }
+    if (write.ofSnapshot() && turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
+      return turn.conflict(Turn.Conflict.ofWrite(Map.of()));
     }
     Version newest = turn.reader.newest(key);
     turn.writer.foundNewest(key, newest);
@@ -71,6 +90,7 @@ final class PointWriteEvaluation {
     }
     if (change.value() == null) {
       turn.deletedByProgram = key;
+      turn.attempt.rowFates().note(key, turn.own(), RowFate.Gone.DELETED);
     }
     planned.add(
         new PlannedWrite(
@@ -81,6 +101,52 @@ final class PointWriteEvaluation {
             WriteEvaluation.place(turn, key, null, newest),
             change.output()));
     return null;
+  }
+
+  /** The answer if others are at work on the key, but no row of the snapshot is left to change. */
+  private @Nullable Answer missed(Turn turn, Request.PointWrite write, @Nullable Intent intent) {
+    Key key = write.key();
+    Timestamp at = turn.readTimestamp();
+    Version newest = turn.reader.newest(key);
+    if (intent == null
+        && (newest == null || !newest.timestamp().isAfter(at))
+        && !turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
+      return null;
+    }
+    Departure departure = turn.departure(key, newest, null);
+    if (departure == null && wouldWrite(write, valueAt(turn, key, intent))) {
+      return null;
+    }
+    if (intent != null && turn.attempt.hides(intent, at, turn.own())) {
+      return turn.conflict(Turn.Conflict.ofRead(Map.of(key, intent), at, WaitPolicy.WAIT));
+    }
+    // The intent may have turned out to be committed just now.
+    boolean matched = wouldWrite(write, valueAt(turn, key, intent));
+    if (departure == null && matched) {
+      return null;
+    }
+    Answer ended = ended(turn, write, newest);
+    if (ended != null) {
+      return ended;
+    }
+    Answer none = new Answer.Rewritten(noteRead(turn, key, null), 0, RowChange.NONE.output());
+    return matched && departure != null && departure.fate() == RowFate.Gone.TO_OTHER_PARTITION
+        ? turn.discard(new Answer.Outdated(departure))
+        : none;
+  }
+
+  private static byte @Nullable [] valueAt(Turn turn, Key key, @Nullable Intent intent) {
+    return ReadEvaluation.valueAt(
+            turn, intent, () -> turn.reader.newestAtOrBelow(key, turn.readTimestamp()))
+        .value();
+  }
+
+  private boolean wouldWrite(Request.PointWrite write, byte @Nullable [] value) {
+    try {
+      return value != null && programs.change(write.program(), write.key().bytes(), value).writes();
+    } catch (ScanEvaluator.ProgramFailure _) {
+      return true; // The run over the newest version decides.
+    }
   }
 
   private RowChange run(Request.PointWrite write, @Nullable Version over) {

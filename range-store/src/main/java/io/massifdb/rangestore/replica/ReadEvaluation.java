@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Departure;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -55,16 +56,16 @@ final class ReadEvaluation {
       return new Answer.Value(null, Timestamp.ZERO);
     }
     Intent intent = turn.reader.intent(key);
-    if (intent != null) {
-      boolean passes =
-          get.condition() == LockCondition.IF_PRESENT && !isPresent(turn.reader, key, at);
-      LockStrength lock = passes ? LockStrength.NONE : get.lock();
-      if (blocks(turn, intent, lock)) {
-        return turn.conflict(
-            conflict(turn, Map.of(key, intent), lock, passes ? WaitPolicy.WAIT : get.waitPolicy()));
-      }
-    }
+    Turn.Conflict inTheWay = intent == null ? null : conflict(turn, get, intent);
     Version newest = locks ? turn.reader.newest(key) : null;
+    boolean follows = get.condition() == LockCondition.IF_SAME_ROW;
+    Departure departure = follows ? turn.departure(key, newest, intent) : null;
+    if (departure != null && isPresent(turn.reader, key, at)) {
+      return new Answer.Outdated(departure);
+    }
+    if (inTheWay != null) {
+      return turn.conflict(inTheWay);
+    }
     // Mostly there is nothing newer than S: then one look serves the lock and the value.
     boolean isSeen = locks && (newest == null || !newest.timestamp().isAfter(at));
     Answer.Value value =
@@ -76,12 +77,26 @@ final class ReadEvaluation {
     boolean present = value.value() != null;
     if (locks && get.condition() == LockCondition.IF_ABSENT) {
       LockStrength lock = present ? LockStrength.KEY_SHARED : get.lock();
-      Turn.LockWish wish = wish(turn, key, newest, intent, lock, get.waitPolicy(), index);
+      Turn.LockWish wish =
+          new Turn.LockWish(
+              key,
+              lock,
+              get.waitPolicy(),
+              index,
+              newerWriter(turn, newest, intent, lock == LockStrength.KEY_SHARED),
+              false);
       turn.wishes.add(present || wish.newerWriter() != null ? wish.onlyWaiting() : wish);
     } else if (locks && get.condition().locks(present)) {
-      turn.wishes.add(wish(turn, key, newest, intent, get.lock(), get.waitPolicy(), index));
+      TransactionId newer =
+          newerWriter(turn, newest, intent, admitsUpdates(turn, key, get.lock(), follows));
+      turn.wishes.add(new Turn.LockWish(key, get.lock(), get.waitPolicy(), index, newer, false));
     }
     return value;
+  }
+
+  /** A lock on the key that had to wait met an update that may have changed a unique key. */
+  private static boolean admitsUpdates(Turn turn, Key key, LockStrength lock, boolean follows) {
+    return lock == LockStrength.KEY_SHARED && !(follows && turn.attempt.hasAwaited(key));
   }
 
   /** Whether the key has a committed row at the timestamp. */
@@ -90,7 +105,7 @@ final class ReadEvaluation {
     return version != null && version.value() != null;
   }
 
-  private static Answer.Value valueAt(
+  static Answer.Value valueAt(
       Turn turn, @Nullable Intent intent, Supplier<@Nullable Version> committed) {
     if (intent != null && intent.isOf(turn.own())) {
       Intent.Provisional visible = intent.visible(turn.header().readSequence());
@@ -148,20 +163,44 @@ final class ReadEvaluation {
     if (turn.isBelowGcThreshold(at)) {
       return tooOld(turn, at);
     }
-    if (locks) {
-      for (Key key : output.matchedKeys()) {
-        Version newest = turn.reader.newest(key);
-        turn.wishes.add(
-            wish(
-                turn, key, newest, turn.reader.intent(key), scan.lock(), scan.waitPolicy(), index));
-      }
-    }
+    List<Departure> departures = new ArrayList<>();
+    boolean outdated = locks && wishRows(turn, scan, index, output.matchedKeys(), departures);
     try {
       // Rows are computed in batches: the last one fails only here.
-      return output.answer(outcome.resume());
+      Answer answer = output.answer(outcome.resume());
+      return outdated
+          ? new Answer.Outdated(
+              List.copyOf(output.matchedKeys()),
+              departures,
+              answer instanceof Answer.Output page ? page.visited() : 0,
+              outcome.resume())
+          : answer;
     } catch (ScanEvaluator.ProgramFailure failure) {
       return turn.discard(new Answer.ProgramFailed(failure.error()));
     }
+  }
+
+  /** Asks for the locks of a scan. Returns whether it follows rows, and one has changed. */
+  private static boolean wishRows(
+      Turn turn, Request.Scan scan, int index, List<Key> rows, List<Departure> departures) {
+    boolean follows = scan.followsRows();
+    boolean changed = false;
+    for (Key key : rows) {
+      Version newest = turn.reader.newest(key);
+      Intent intent = turn.reader.intent(key);
+      Departure departure = follows ? turn.departure(key, newest, intent) : null;
+      if (departure != null) {
+        departures.add(departure);
+        continue;
+      }
+      TransactionId newer =
+          newerWriter(turn, newest, intent, admitsUpdates(turn, key, scan.lock(), follows));
+      changed |= newer != null;
+      turn.wishes.add(
+          new Turn.LockWish(
+              key, scan.lock(), scan.waitPolicy(), index, follows ? null : newer, false));
+    }
+    return follows && (changed || !departures.isEmpty());
   }
 
   /** May look through the whole range: writers should not wait for it. */
@@ -223,6 +262,16 @@ final class ReadEvaluation {
         : turn.attempt.hides(intent, turn.readTimestamp(), turn.own());
   }
 
+  private static Turn.@Nullable Conflict conflict(Turn turn, Request.Get get, Intent intent) {
+    boolean passes =
+        !get.condition().locks(false) && !isPresent(turn.reader, get.key(), turn.readTimestamp());
+    LockStrength lock = passes ? LockStrength.NONE : get.lock();
+    return blocks(turn, intent, lock)
+        ? conflict(
+            turn, Map.of(get.key(), intent), lock, passes ? WaitPolicy.WAIT : get.waitPolicy())
+        : null;
+  }
+
   private static Turn.Conflict conflict(
       Turn turn, Map<Key, Intent> intents, LockStrength lock, WaitPolicy waitPolicy) {
     Map<Key, Intent> awaited = new LinkedHashMap<>(intents);
@@ -244,14 +293,8 @@ final class ReadEvaluation {
         || (strength != LockStrength.NONE && turn.lockedByOthers.test(key, strength));
   }
 
-  private static Turn.LockWish wish(
-      Turn turn,
-      Key key,
-      @Nullable Version newest,
-      @Nullable Intent intent,
-      LockStrength strength,
-      WaitPolicy waitPolicy,
-      int index) {
+  private static @Nullable TransactionId newerWriter(
+      Turn turn, @Nullable Version newest, @Nullable Intent intent, boolean admitsUpdates) {
     TransactionId newer =
         newest != null
                 && newest.timestamp().isAfter(turn.readTimestamp())
@@ -263,10 +306,7 @@ final class ReadEvaluation {
       newer = intent.transaction();
     }
     Intent decided = committed == null ? null : intent;
-    if (strength == LockStrength.KEY_SHARED && !isDeleted(newest, decided)) {
-      newer = null;
-    }
-    return new Turn.LockWish(key, strength, waitPolicy, index, newer, false);
+    return admitsUpdates && !isDeleted(newest, decided) ? null : newer;
   }
 
   private static boolean isDeleted(@Nullable Version newest, @Nullable Intent committed) {

@@ -5,8 +5,13 @@ import io.massifdb.rangestore.concurrency.LockBudget;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 
 /** What the replicas of a store share to keep large transactions within bounds. */
-public record StoreIntents(IntentLimits limits, FinishedTransactions finished, LockBudget locks) {
+public record StoreIntents(
+    IntentLimits limits, FinishedTransactions finished, LockBudget locks, RowFates rowFates) {
   public StoreIntents(IntentLimits limits) {
-    this(limits, new FinishedTransactions(limits.finishedTransactions()), new LockBudget(limits));
+    this(
+        limits,
+        new FinishedTransactions(limits.finishedTransactions()),
+        new LockBudget(limits),
+        new RowFates());
   }
 }

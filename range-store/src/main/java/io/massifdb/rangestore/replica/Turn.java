@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Departure;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
@@ -14,6 +15,7 @@ import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.PageBudget;
+import io.massifdb.rangestore.mvcc.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +98,7 @@ final class Turn {
   /**
    * Foreign intents in the way.
    *
-   * @param intents in the order of the scan
+   * @param intents in the order of the scan; none if a lock is in the way of a write program
    * @param pushTo how far their transactions must be pushed to get out of it; ZERO: only their end
    *     helps
    * @param claim with what strength to stand in the queue; NONE: a reader
@@ -134,6 +136,7 @@ final class Turn {
   enum Wish {
     READ,
     LOCK,
+    DUPLICATE,
     WRITE,
     REFRESH
   }
@@ -161,6 +164,23 @@ final class Turn {
 
   Timestamp readTimestamp() {
     return header().readTimestamp();
+  }
+
+  /** How the row at S has left its key; null if it is still there. */
+  @Nullable Departure departure(Key key, @Nullable Version newest, @Nullable Intent intent) {
+    Timestamp at = readTimestamp();
+    Departure first =
+        newest != null && newest.timestamp().isAfter(at)
+            ? attempt.rowFates().first(key, reader, at)
+            : null;
+    if (first != null || intent == null) {
+      return first;
+    }
+    Timestamp committed = attempt.committedAt(intent);
+    Intent.Provisional last = intent.newest();
+    return committed == null || last == null || !committed.isAfter(at)
+        ? null
+        : attempt.rowFates().by(key, new Version(committed, intent.transaction(), last.value()));
   }
 
   /** Nothing may be written at or below it. */

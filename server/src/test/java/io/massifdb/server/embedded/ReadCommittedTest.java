@@ -43,7 +43,11 @@ class ReadCommittedTest {
    * followed by a step `session ... [=> outcome]`. Session S is outside of a transaction.
    */
   static Stream<Named<List<String>>> scenarios() throws IOException {
-    try (InputStream in = ReadCommittedTest.class.getResourceAsStream("read-committed.txt")) {
+    return Stream.concat(scenariosOf("read-committed.txt"), scenariosOf("row-locks.txt"));
+  }
+
+  private static Stream<Named<List<String>>> scenariosOf(String file) throws IOException {
+    try (InputStream in = ReadCommittedTest.class.getResourceAsStream(file)) {
       return Arrays.stream(new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n\n", -1))
           .map(text -> text.lines().toList())
           .map(lines -> Named.of(lines.getFirst(), lines.subList(1, lines.size())));

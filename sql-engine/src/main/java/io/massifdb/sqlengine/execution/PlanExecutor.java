@@ -286,6 +286,10 @@ public final class PlanExecutor {
     transaction.locks().require(plan);
     Transaction open = transaction.open();
     open.beginStatement();
+    if (!(plan.plan() instanceof PhysicalPlan.Mutation
+        || plan.plan() instanceof PhysicalPlan.WithSteps)) {
+      open.locksExplicitly();
+    }
     transaction.applyLockTimeout();
     return open;
   }

@@ -16,6 +16,7 @@ import io.massifdb.txnlayer.DiskFullException;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.MessageTooLargeException;
 import io.massifdb.txnlayer.ProgramFailedException;
+import io.massifdb.txnlayer.RowMovedException;
 import io.massifdb.txnlayer.SnapshotTooOldException;
 import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.TransactionAbortedException;
@@ -75,6 +76,7 @@ public final class StatementErrors {
               "could not serialize access due to concurrent update",
               answer.text(),
               CONFLICT_HINT);
+      case RowMovedException _ -> new SqlException(SqlState.SERIALIZATION_FAILURE, answer.text());
       case DeadlockException _ ->
           new SqlException(
               SqlState.DEADLOCK_DETECTED,

@@ -131,19 +131,40 @@ public final class MessageCodec {
     });
   }
 
-  public static byte[] statusRequest(TransactionId transaction) {
+  public static byte[] statusRequest(TransactionId transaction, List<Key> rows) {
     return TxnLayerProto.StatusRequest.newBuilder()
         .setTransaction(transaction.begin().value())
+        .addAllRows(encoded(rows))
         .build()
         .toByteArray();
+  }
+
+  public static List<Key> statusRows(byte[] bytes) {
+    return keys(parse(() -> TxnLayerProto.StatusRequest.parseFrom(bytes)).getRowsList());
+  }
+
+  public static List<Key> onlyLocked(byte[] bytes) {
+    return keys(parse(() -> TxnLayerProto.StatusReply.parseFrom(bytes)).getOnlyLockedList());
+  }
+
+  private static List<ByteString> encoded(List<Key> keys) {
+    return keys.stream().map(it -> ByteString.copyFrom(it.bytes())).toList();
+  }
+
+  private static List<Key> keys(List<ByteString> encoded) {
+    return encoded.stream().map(it -> new Key(it.toByteArray())).toList();
   }
 
   public static TransactionId statusTransaction(byte[] bytes) {
     return parse(() -> transaction(TxnLayerProto.StatusRequest.parseFrom(bytes).getTransaction()));
   }
 
-  public static byte[] statusReply(boolean alive) {
-    return TxnLayerProto.StatusReply.newBuilder().setAlive(alive).build().toByteArray();
+  public static byte[] statusReply(boolean alive, List<Key> onlyLocked) {
+    return TxnLayerProto.StatusReply.newBuilder()
+        .setAlive(alive)
+        .addAllOnlyLocked(encoded(onlyLocked))
+        .build()
+        .toByteArray();
   }
 
   public static boolean statusAlive(byte[] bytes) {

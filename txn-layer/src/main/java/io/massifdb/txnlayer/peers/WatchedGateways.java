@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer.peers;
 
 import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.ReclaimedLock;
@@ -25,5 +26,10 @@ public record WatchedGateways(
   @Override
   public List<ReclaimedLock> locksIn(KeySpan span) {
     return reclaim.locksIn(span, peers);
+  }
+
+  @Override
+  public List<Key> onlyLocked(NodeId gateway, TransactionId transaction, List<Key> keys) {
+    return peers.isLost(gateway) ? List.of() : gateways.onlyLocked(gateway, transaction, keys);
   }
 }

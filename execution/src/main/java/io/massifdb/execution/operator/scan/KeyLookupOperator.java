@@ -1,5 +1,7 @@
 package io.massifdb.execution.operator.scan;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
@@ -11,6 +13,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -72,19 +75,19 @@ public final class KeyLookupOperator implements Operator {
 
   private Batch join(Batch batch) {
     @Nullable Key[] wanted = locker.keys(batch);
-    Map<Key, byte[]> found = locker.fetchNewest(wanted);
+    Map<Key, KeyValue> found = locker.fetchNewest(wanted);
     Reads.lookup(locker.data().usage(), plan, wanted.length, found.size());
     BatchBuilder builder = new BatchBuilder(pairTypes);
     int inputWidth = batch.columnCount();
     for (int i = 0; i < wanted.length; i++) {
       Key key = wanted[i];
-      byte[] value = key == null ? null : found.get(key);
-      if (key != null && value != null && (!plan.locking().skips() || delivered.add(key))) {
+      KeyValue row = key == null ? null : found.get(key);
+      if (row != null && (!plan.locking().skips() || delivered.add(row.key()))) {
         @Nullable Object[] pair = new @Nullable Object[pairTypes.size()];
         for (int c = 0; c < inputWidth; c++) {
           pair[c] = batch.get(i, c);
         }
-        @Nullable Object[] fetched = decoder.decode(key, value);
+        @Nullable Object[] fetched = decoder.decode(row.key(), requireNonNull(row.value()));
         System.arraycopy(fetched, 0, pair, inputWidth, fetched.length);
         builder.appendDatums(pair);
       }

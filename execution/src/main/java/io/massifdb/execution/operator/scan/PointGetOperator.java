@@ -1,11 +1,14 @@
 package io.massifdb.execution.operator.scan;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
@@ -80,9 +83,7 @@ public final class PointGetOperator implements Operator {
   }
 
   private List<byte @Nullable []> read(List<Key> chunk) {
-    if (plan.locking().locks()) {
-      return data.lockRows(chunk, plan.locking(), /* searched= */ false);
-    }
+
     ColumnsRead columns = new ColumnsRead(plan.index().valueLayout(), plan.sources());
     if (plan.locking().equals(Locking.NONE) && !columns.areAll()) {
       return data.getPart(chunk, columns);
@@ -106,9 +107,24 @@ public final class PointGetOperator implements Operator {
     return rows;
   }
 
+  /// As [#present]. A row whose key has changed matches only if the new key is wanted too.
+  private List<byte[]> lock(List<Key> chunk, List<Key> present) {
+    List<@Nullable KeyValue> locked = data.followRows(chunk, plan.locking(), /* searched= */ false);
+    List<byte[]> rows = new ArrayList<>(chunk.size());
+    for (int i = 0; i < chunk.size(); i++) {
+      KeyValue row = locked.get(i);
+      if (row != null && (row.key().equals(chunk.get(i)) || keys.contains(row.key()))) {
+        present.add(row.key());
+        rows.add(requireNonNull(row.value()));
+      }
+    }
+    return rows;
+  }
+
   private Batch fetch(List<Key> chunk) {
     List<Key> present = new ArrayList<>(chunk.size());
-    List<byte[]> rows = present(chunk, read(chunk), present);
+    List<byte[]> rows =
+        plan.locking().locks() ? lock(chunk, present) : present(chunk, read(chunk), present);
     data.usage().read(plan.index().tableId(), plan.index().indexId(), chunk.size(), rows.size());
     Batch passed = entries.run(present, rows, context);
     return plan.columns().isEmpty() ? passed.withoutColumns() : passed;

@@ -7,11 +7,15 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.Locking;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -44,32 +48,30 @@ record RowLocker(
     return fetch(wanted, sorted -> data.getAll(sorted, locking));
   }
 
-  private static Map<Key, byte[]> fetch(
-      @Nullable Key[] wanted, Function<List<Key>, List<byte @Nullable []>> read) {
-    TreeMap<Key, byte[]> found = new TreeMap<>();
+  private static <T> Map<Key, T> fetch(
+      @Nullable Key[] wanted, Function<List<Key>, List<@Nullable T>> read) {
+    Set<Key> distinct = new TreeSet<>();
     for (Key key : wanted) {
       if (key != null) {
-        found.put(key, new byte[0]);
+        distinct.add(key);
       }
     }
-    if (found.isEmpty()) {
+    Map<Key, T> found = new TreeMap<>();
+    if (distinct.isEmpty()) {
       return found;
     }
-    List<Key> sorted = List.copyOf(found.keySet());
-    List<byte @Nullable []> values = read.apply(sorted);
-    for (int i = 0; i < sorted.size(); i++) {
-      byte[] value = values.get(i);
-      if (value == null) {
-        found.remove(sorted.get(i));
-      } else {
-        found.put(sorted.get(i), value);
+    Iterator<@Nullable T> rows = read.apply(List.copyOf(distinct)).iterator();
+    for (Key key : distinct) {
+      T row = rows.next();
+      if (row != null) {
+        found.put(key, row);
       }
     }
     return found;
   }
 
   /// The same for a caller that tests the rows again, and so can take newer versions.
-  Map<Key, byte[]> fetchNewest(@Nullable Key[] wanted) {
-    return fetch(wanted, sorted -> data.lockRows(sorted, locking, /* searched= */ true));
+  Map<Key, KeyValue> fetchNewest(@Nullable Key[] wanted) {
+    return fetch(wanted, sorted -> data.followRows(sorted, locking, /* searched= */ true));
   }
 }

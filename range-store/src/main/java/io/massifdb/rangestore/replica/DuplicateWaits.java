@@ -1,0 +1,73 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The check for a duplicate waits for a transaction that changes the row, and not for one that has
+ * only locked it. Writes stay at their gateway until the commit, so it has to be asked which of the
+ * two a holder is. Confined to the batch's thread.
+ */
+final class DuplicateWaits {
+  private final Replica replica;
+  private final BatchRequest batch;
+  private final Map<TransactionId, Set<Key>> onlyLocked = new HashMap<>();
+
+  DuplicateWaits(Replica replica, BatchRequest batch) {
+    this.replica = replica;
+    this.batch = batch;
+  }
+
+  /** Returns null if nobody may be changing the row. */
+  @Nullable Obstacle at(Key key, WaitPolicy policy) {
+    return mayChange(key)
+        ? new Obstacle(
+            key, LockStrength.SHARED, true, Map.of(), Timestamp.ZERO, policy, Turn.Wish.DUPLICATE)
+        : null;
+  }
+
+  /** Asks the holder's gateway. No latch may be held. */
+  boolean passes(Key key) {
+    Blocker holder = holder(key);
+    if (holder != null && holder.gateway() != null) {
+      List<Key> keys = batch.requests().stream().map(it -> it.span().start()).toList();
+      onlyLocked.put(
+          holder.transaction(),
+          Set.copyOf(
+              replica
+                  .services()
+                  .statuses()
+                  .onlyLocked(holder.gateway(), holder.transaction(), keys)));
+    }
+    return !mayChange(key);
+  }
+
+  /** A holder may write while the batch waits for another. */
+  void forget() {
+    onlyLocked.clear();
+  }
+
+  private boolean mayChange(Key key) {
+    Blocker holder = holder(key);
+    return holder != null
+        && (holder.intent() != null
+            || !onlyLocked.getOrDefault(holder.transaction(), Set.of()).contains(key));
+  }
+
+  private @Nullable Blocker holder(Key key) {
+    TransactionId own = Objects.requireNonNull(batch.transaction()).id();
+    List<Blocker> blockers = replica.concurrency().blockers(own, key, LockStrength.SHARED);
+    return blockers.isEmpty() ? null : blockers.getFirst();
+  }
+}

@@ -1,0 +1,133 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockCondition;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.mvcc.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the locks of others that a batch has to wait for. Confined to the batch's thread. */
+final class LocksInTheWay {
+  private final Replica replica;
+  private final BatchRequest batch;
+  private final List<Key> writtenKeys;
+  private final DuplicateWaits duplicates;
+
+  LocksInTheWay(
+      Replica replica, BatchRequest batch, List<Key> writtenKeys, DuplicateWaits duplicates) {
+    this.replica = replica;
+    this.batch = batch;
+    this.writtenKeys = writtenKeys;
+    this.duplicates = duplicates;
+  }
+
+  @Nullable Obstacle lockedKey() {
+    if (batch.transaction() == null) {
+      return null;
+    }
+    // Looked at before the row is read: the mark of a read that has to wait would push the holder's
+    // commit above S, and so the version that the waiter finds in the end above its own.
+    for (Request request : batch.requests()) {
+      if (request instanceof Request.PointWrite write && write.ofSnapshot()) {
+        return null; // Its evaluation tells whether it wants the row.
+      }
+      if (request instanceof Request.Get get && mustQueue(get)) {
+        return Obstacle.lock(get.key(), get.lock(), isUndecided(get), get.waitPolicy());
+      }
+      if (request instanceof Request.Scan scan && scan.lock() == LockStrength.SPECULATIVE) {
+        List<Key> points =
+            scan.spans().all().stream().filter(KeySpan::isPoint).map(KeySpan::start).toList();
+        Key key = firstBlocked(points, scan.lock());
+        if (key != null) {
+          return Obstacle.lock(key, scan.lock(), false, scan.waitPolicy());
+        }
+      }
+    }
+    Obstacle beforeWrite = lockedAmong(writtenKeys, LockStrength.NO_KEY_EXCLUSIVE);
+    if (beforeWrite != null && isDuplicate(beforeWrite.key())) {
+      return duplicates.at(beforeWrite.key(), WaitPolicy.WAIT);
+    }
+    if (beforeWrite != null || writtenKeys.isEmpty()) {
+      return beforeWrite;
+    }
+    List<Key> deleted = new ArrayList<>();
+    for (Request request : batch.requests()) {
+      if (request instanceof Request.Delete delete) {
+        deleted.add(delete.key());
+      }
+    }
+    return lockedAmong(deleted, LockStrength.EXCLUSIVE);
+  }
+
+  private boolean mustQueue(Request.Get get) {
+    if (get.lock() == LockStrength.NONE
+        || get.waitPolicy() == WaitPolicy.SKIP_LOCKED
+        || firstBlocked(List.of(get.key()), get.lock()) == null) {
+      return false;
+    }
+    MvccReader reader = replica.reader();
+    return switch (get.condition()) {
+      case ALWAYS -> true;
+      // A statement of several rows first asks without waiting. Its marks are wanted: they keep the
+      // holder's other changes out of its snapshot.
+      case IF_PRESENT, IF_SAME_ROW ->
+          get.waitPolicy() == WaitPolicy.WAIT
+              && ReadEvaluation.isPresent(reader, get.key(), header().readTimestamp())
+              && !hasDeparted(reader, get.key());
+      case IF_ABSENT -> reader.newest(get.key()) == null;
+    };
+  }
+
+  /**
+   * Whether only its evaluation tells which keys the request locks. A lock that it gets by waiting
+   * before that must not outlast it, nor be held while it waits for an earlier key.
+   */
+  private static boolean isUndecided(Request request) {
+    return (request instanceof Request.Get get && get.condition() != LockCondition.ALWAYS)
+        || (request instanceof Request.Scan scan
+            && scan.lock().compareTo(LockStrength.SPECULATIVE) > 0);
+  }
+
+  boolean hasUndecided() {
+    return batch.requests().stream().anyMatch(LocksInTheWay::isUndecided);
+  }
+
+  @Nullable Obstacle lockedAmong(List<Key> written, LockStrength strength) {
+    Key key = written.isEmpty() ? null : firstBlocked(written, strength);
+    return key == null ? null : Obstacle.lock(key, strength, true, WaitPolicy.WAIT);
+  }
+
+  @Nullable Key firstBlocked(List<Key> keys, LockStrength strength) {
+    return replica.concurrency().firstBlocked(header().id(), keys, strength);
+  }
+
+  private boolean hasDeparted(MvccReader reader, Key key) {
+    Version newest = reader.newest(key);
+    Timestamp at = header().readTimestamp();
+    return newest != null
+        && newest.timestamp().isAfter(at)
+        && replica.services().intents().rowFates().first(key, reader, at) != null;
+  }
+
+  /** Whether the batch inserts the key and will be refused, unless the row goes first. */
+  private boolean isDuplicate(Key key) {
+    return batch.requests().stream()
+            .anyMatch(it -> it instanceof Request.ConditionalPut put && put.key().equals(key))
+        && replica.reader().intent(key) == null
+        && ReadEvaluation.isPresent(replica.reader(), key, Timestamp.MAX);
+  }
+
+  private TransactionHeader header() {
+    return Objects.requireNonNull(batch.transaction());
+  }
+}
