@@ -77,6 +77,11 @@ public interface DataAccess {
     }
   }
 
+  /// Runs the work where [#requirePresent] would report, so again if the writes are repeated.
+  default void withChecks(Runnable work) {
+    work.run();
+  }
+
   /// The same access, but it leaves no check of an inserted key to the commit.
   default DataAccess checkingAtOnce() {
     return this;

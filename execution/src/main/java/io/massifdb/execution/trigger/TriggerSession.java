@@ -1,5 +1,6 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.expression.value.RecordValue;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,12 @@ public interface TriggerSession {
 
   /// Whether `session_replication_role` is `replica`, which also turns foreign keys off.
   default boolean isReplica() {
+    return false;
+  }
+
+  /// Whether the parents of this foreign key are neither looked for nor locked before its deferred
+  /// check.
+  default boolean defersParents(long keyOid, ForeignKey.Timing timing) {
     return false;
   }
 

@@ -1,13 +1,21 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.ReferenceCheck;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Any number of keys of one foreign key to which the same thing happened. A few stay in a list;
@@ -18,7 +26,7 @@ public final class KeyEvents implements AutoCloseable {
 
   /// What happened to a key.
   public enum Kind {
-    /// A referencing row got it, and the referenced table lacked it then.
+    /// A referencing row got it, and the referenced table lacked it then or was not asked.
     MISSING,
     /// A referencing row got it with some NULLs, which MATCH FULL forbids in the end.
     PARTLY_NULL,
@@ -95,16 +103,53 @@ public final class KeyEvents implements AutoCloseable {
     other.recent.forEach(this::add);
   }
 
+  /// Locks the parents of these references, and returns the references that have none.
+  ///
+  /// @param check over the values of an event
+  public KeyEvents withoutParent(
+      ReferenceCheck check, DataAccess data, EvaluationContext evaluation) {
+    KeyEvents orphans = new KeyEvents(keyOid, kind, types, context);
+    Consumer<Batch> search =
+        rows -> {
+          IntConsumer keep = row -> orphans.add(new RowWrites(rows).row(row));
+          Map<Key, Integer> wanted =
+              ReferenceWatch.parents(check, rows, _ -> false, evaluation, keep);
+          List<Integer> firstRows = List.copyOf(wanted.values());
+          data.requirePresent(List.copyOf(wanted.keySet()), i -> keep.accept(firstRows.get(i)));
+        };
+    try {
+      if (spool == null) {
+        search.accept(recentRows());
+      } else {
+        spooled().forEach(search);
+      }
+      return orphans;
+    } catch (RuntimeException | Error e) {
+      try (orphans) {
+        throw e;
+      }
+    }
+  }
+
+  public boolean isEmpty() {
+    return spool == null && recent.isEmpty();
+  }
+
+  private Batch recentRows() {
+    BatchBuilder rows = new BatchBuilder(types);
+    recent.forEach(rows::appendDatums);
+    return rows.take();
+  }
+
   /// Moves all rows to the spool.
   public RowSpool spooled() {
     if (spool == null) {
       spool = new RowSpool(types, context);
     }
     if (!recent.isEmpty()) {
-      BatchBuilder rows = new BatchBuilder(types);
-      recent.forEach(rows::appendDatums);
+      Batch rows = recentRows();
       recent.clear();
-      spool.append(rows.take());
+      spool.append(rows);
     }
     return spool;
   }

@@ -1,5 +1,6 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.operator.ComputeOperator;
@@ -125,9 +126,12 @@ public final class PipelinedPlans {
         }
       }
       for (ReferenceCheck check : insert.references()) {
-        ReferenceWatch.parents(check, rows, _ -> false, context)
-            .keySet()
-            .forEach(key -> reads.add(KeyRead.ofPresence(key)));
+        // A deferred check must not lock its parent yet.
+        if (check.timing() != ForeignKey.Timing.INITIALLY_DEFERRED) {
+          ReferenceWatch.parents(check, rows, _ -> false, context)
+              .keySet()
+              .forEach(key -> reads.add(KeyRead.ofPresence(key)));
+        }
       }
     }
   }

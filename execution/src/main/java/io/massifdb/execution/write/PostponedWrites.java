@@ -34,6 +34,8 @@ public final class PostponedWrites implements DataAccess {
 
   private record Require(List<Key> keys, IntConsumer missing) implements Step {}
 
+  private record Run(Runnable work) implements Step {}
+
   public PostponedWrites(TableUsage usage, Journal journal) {
     this.usage = usage;
     this.journal = journal;
@@ -78,6 +80,7 @@ public final class PostponedWrites implements DataAccess {
   public void applyTo(DataAccess data) {
     for (Step step : steps) {
       switch (step) {
+        case Run run -> run.work().run();
         case Put put -> data.put(put.key(), put.value());
         case Insert insert -> data.insert(insert.entries(), insert.taken());
         case Require require -> data.requirePresent(require.keys(), require.missing());
@@ -105,6 +108,11 @@ public final class PostponedWrites implements DataAccess {
   @Override
   public @Nullable Key insert(List<KeyValue> entries) {
     throw needsAnAnswer();
+  }
+
+  @Override
+  public void withChecks(Runnable work) {
+    steps.add(new Run(work));
   }
 
   @Override

@@ -152,7 +152,10 @@ final class ReferenceWatch {
     List<Key> parents = new ArrayList<>();
     try {
       for (ReferenceCheck check : checks) {
-        parents.addAll(parents(check, rows, unchanged.apply(check), context.evaluation()).keySet());
+        if (!defersParents(check)) {
+          parents.addAll(
+              parents(check, rows, unchanged.apply(check), context.evaluation()).keySet());
+        }
       }
     } catch (SqlException _) {
       return; // raised again by the check, after the errors that come before it
@@ -170,12 +173,17 @@ final class ReferenceWatch {
         if (!isCheckedLater(check)) {
           throw mixed(check);
         }
-        note(check.keyOid(), Kind.PARTLY_NULL, check.columns(), new RowWrites(rows).row(i));
+        @Nullable Object[] row = new RowWrites(rows).row(i);
+        context
+            .data()
+            .withChecks(() -> note(check.keyOid(), Kind.PARTLY_NULL, check.columns(), row));
       }
     }
     Map<Key, Integer> wanted =
         parents(check, rows, unchanged, context.evaluation(), row -> missing(check, rows, row));
-    if (!wanted.isEmpty()) {
+    if (defersParents(check)) {
+      context.data().withChecks(() -> wanted.values().forEach(row -> missing(check, rows, row)));
+    } else if (!wanted.isEmpty()) {
       List<Integer> firstRows = List.copyOf(wanted.values());
       context
           .data()
@@ -191,7 +199,7 @@ final class ReferenceWatch {
   }
 
   /// @param hopeless gets the rows whose reference equals no value of the referenced type
-  private static Map<Key, Integer> parents(
+  static Map<Key, Integer> parents(
       ReferenceCheck check,
       Batch rows,
       IntPredicate unchanged,
@@ -223,8 +231,13 @@ final class ReferenceWatch {
     return nulls;
   }
 
+  private boolean defersParents(ReferenceCheck check) {
+    return context.references().session().defersParents(check.keyOid(), check.timing());
+  }
+
   private boolean isCheckedLater(ReferenceCheck check) {
-    return check.deferrable() || context.references().checksAtEnd(check.parent().tableId());
+    return check.timing().isDeferrable()
+        || context.references().checksAtEnd(check.parent().tableId());
   }
 
   private void missing(ReferenceCheck check, Batch rows, int row) {

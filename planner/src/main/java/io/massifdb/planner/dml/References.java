@@ -11,10 +11,12 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Cast;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
 import io.massifdb.planner.translate.Calls;
@@ -22,10 +24,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The foreign keys that a change of a table has to look after.
-final class References {
+public final class References {
   private References() {}
 
   /// Those of the table itself.
@@ -46,39 +51,59 @@ final class References {
         // A referenced table that is gone takes its constraints with it.
         catalog
             .table(key.referencedTableId())
-            .flatMap(parent -> check(key, layout, parent, queries))
+            .flatMap(parent ->
+                check(
+                    key,
+                    Each.map(key.columnIds(), layout::ordinal),
+                    it -> layout.columns().get(it).type(),
+                    parent,
+                    queries::partitionedKey))
             .ifPresent(checks::add);
       }
     }
     return checks;
   }
 
+  /// The check of rows that consist of the referencing columns alone.
+  public static Optional<ReferenceCheck> ofValues(
+      ForeignKey key, List<SqlType> types, CatalogSnapshot catalog) {
+    return catalog
+        .table(key.referencedTableId())
+        .flatMap(parent ->
+            check(
+                key,
+                IntStream.range(0, types.size()).boxed().toList(),
+                types::get,
+                parent,
+                (table, index) -> new PartitionedKey(catalog, table, index)));
+  }
+
   private static Optional<ReferenceCheck> check(
-      ForeignKey key, TableLayout layout, TableDescriptor parent, QueryPlanner queries) {
+      ForeignKey key,
+      List<Integer> ordinals,
+      IntFunction<SqlType> types,
+      TableDescriptor parent,
+      BiFunction<TableDescriptor, IndexDescriptor, PartitionedKey> partitions) {
     return keyOf(parent, key)
         .map(index -> {
           IndexLayout target = TableLayout.of(parent, "").index(index.id());
           List<Expression> values = new ArrayList<>();
           for (int i = 0; i < index.columnIds().size(); i++) {
             int place = key.referencedColumnIds().indexOf(index.columnIds().get(i));
-            int ordinal = layout.ordinal(key.columnIds().get(place));
-            values.add(
-                converted(
-                    ordinal,
-                    layout.columns().get(ordinal).type(),
-                    target.keyColumns().get(i).type()));
+            int ordinal = ordinals.get(place);
+            values.add(converted(ordinal, types.apply(ordinal), target.keyColumns().get(i).type()));
           }
           return new ReferenceCheck(
               key.oid(),
               key.name(),
-              key.columnIds().stream().map(layout::ordinal).toList(),
+              ordinals,
               values,
               key.matchFull(),
-              key.timing().isDeferrable(),
+              key.timing(),
               target,
               parent.name(),
               key.referencedColumnIds().stream().map(id -> parent.column(id).name()).toList(),
-              parent.isPartitioned() ? queries.partitionedKey(parent, index) : null);
+              parent.isPartitioned() ? partitions.apply(parent, index) : null);
         });
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.planner.plan;
 
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.kvapi.Key;
@@ -19,7 +20,7 @@ public record ReferenceCheck(
     List<Integer> columns,
     List<Expression> values,
     boolean matchFull,
-    boolean deferrable,
+    ForeignKey.Timing timing,
     IndexLayout parent,
     String parentName,
     List<String> parentColumns,

@@ -62,8 +62,11 @@ public final class DeferredChecks {
   }
 
   private void check(KeyEvents keys) {
-    new ReferentialActions(statements, transaction, new StatementTriggers(statements.triggers()))
-        .check(keys);
+    ReferentialActions actions =
+        new ReferentialActions(
+            statements, transaction, new StatementTriggers(statements.triggers()));
+    new DeferredParents(transaction, transaction.catalog(), statements.evaluation())
+        .narrow(keys, actions::check);
     // A rollback to a savepoint may take back the rows that made the check pass.
     if (!transaction.hasSavepoints()) {
       transaction.deferredReferences().keys().remove(keys);

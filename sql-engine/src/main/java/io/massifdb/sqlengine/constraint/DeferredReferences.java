@@ -51,11 +51,6 @@ public final class DeferredReferences {
     (toDeferred ? deferred : immediate).add(keyOid);
   }
 
-  /** Whether keys of this foreign key wait for their check. */
-  public boolean isPending(ForeignKey key) {
-    return keys.groups().stream().anyMatch(it -> it.keyOid() == key.oid());
-  }
-
   /** The keys to be checked. */
   ReferenceEvents keys() {
     return keys;

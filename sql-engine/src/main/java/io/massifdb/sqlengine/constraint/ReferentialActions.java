@@ -139,7 +139,10 @@ public final class ReferentialActions {
           guarded(
               keys,
               () -> {
-                List<Object> key = referenced(reference, keys, false);
+                List<Object> key = referenced(reference, keys, false, false);
+                if (key != null && awaitsChildren()) {
+                  key = referenced(reference, keys, false, true);
+                }
                 if (key != null) {
                   throw stillReferenced(reference, key);
                 }
@@ -214,7 +217,7 @@ public final class ReferentialActions {
     CheckedKeys checked =
         transaction
             .deferredReferences()
-            .checked(() -> new CheckedKeys(new ReferenceEvents(), this::verify));
+            .checked(() -> new CheckedKeys(new ReferenceEvents(), it -> verify(it, false)));
     open.checkRepeatably(work, checked);
     checked.keys().addCopy(keys);
   }
@@ -242,10 +245,18 @@ public final class ReferentialActions {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
       new DeferrableKeys(statements, transaction.catalog()).lock(keys);
     }
-    guarded(keys, () -> verify(keys));
+    guarded(keys, () -> verify(keys, awaitsChildren()));
   }
 
-  private void verify(KeyEvents keys) {
+  /** A child that another transaction is deleting counts only if that one rolls back. */
+  private boolean awaitsChildren() {
+    return transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
+  }
+
+  /**
+   * @param locks false when the commit repeats the check, at a timestamp that cannot move
+   */
+  private void verify(KeyEvents keys, boolean locks) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
       new DeferrableKeys(statements, transaction.catalog()).check(keys);
       return;
@@ -258,8 +269,8 @@ public final class ReferentialActions {
       requireNotPartlyNull(reference, keys);
     } else if (!keys.kind().removes()) {
       requirePresent(reference, keys);
-    } else if (referenced(reference, keys, false) != null) {
-      List<Object> key = referenced(reference, keys, true);
+    } else if (referenced(reference, keys, false, false) != null) {
+      List<Object> key = referenced(reference, keys, true, locks);
       if (key != null) {
         throw stillReferenced(reference, key);
       }
@@ -307,7 +318,7 @@ public final class ReferentialActions {
   }
 
   private void requirePresent(Reference reference, KeyEvents keys) {
-    List<Object> key = referenced(reference, keys, true);
+    List<Object> key = referenced(reference, keys, true, false);
     if (key != null) {
       throw absent(reference, key);
     }
@@ -317,8 +328,10 @@ public final class ReferentialActions {
    * One of the keys that a row refers to, in the types of that row; null when there is none.
    *
    * @param missing only a key that no row of the referenced table has
+   * @param locks whether the row is locked FOR KEY SHARE
    */
-  private @Nullable List<Object> referenced(Reference reference, KeyEvents keys, boolean missing) {
+  private @Nullable List<Object> referenced(
+      Reference reference, KeyEvents keys, boolean missing, boolean locks) {
     List<String> columns = reference.childColumns();
     List<String> own = columns.stream().map(column -> "child_row." + column).toList();
     KeyMatch match = KeyMatch.ofOldKeys(keys, parts(reference));
@@ -329,8 +342,13 @@ public final class ReferentialActions {
                     reference.key(), reference.child(), "child_row", transaction.catalog())
             : "";
     String sql =
-        "SELECT %s FROM %s AS child_row%s%s LIMIT 1"
-            .formatted(String.join(", ", own), child(reference), match.clauses(", "), absent);
+        "SELECT %s FROM %s AS child_row%s%s LIMIT 1%s"
+            .formatted(
+                String.join(", ", own),
+                child(reference),
+                match.clauses(", "),
+                absent,
+                locks ? " FOR KEY SHARE OF child_row" : "");
     return statements.<@Nullable List<Object>>guard(
         RunAs.forKeyOf(reference.child()),
         sql,

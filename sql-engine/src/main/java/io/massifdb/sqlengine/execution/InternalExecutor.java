@@ -15,6 +15,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.constraint.KeyMatch;
@@ -213,7 +214,9 @@ public final class InternalExecutor {
     return roles.<T>get(
         role,
         () -> {
-          executor.requireRights(Each.filter(plan.accesses(), InternalExecutor::changesRows));
+          if (plan.plan() instanceof PhysicalPlan.Mutation) {
+            executor.requireRights(Each.filter(plan.accesses(), InternalExecutor::changesRows));
+          }
           try (ResultCursor cursor =
               stored == null
                   ? Executor.execute(plan.plan(), context)

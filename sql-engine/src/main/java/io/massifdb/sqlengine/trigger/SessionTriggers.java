@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.trigger;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
@@ -14,10 +15,12 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.authorization.RunAs;
+import io.massifdb.sqlengine.constraint.DeferredParents;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plpgsql.PlRoutine;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.IsolationLevel;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,13 @@ public final class SessionTriggers implements TriggerSession {
         lastWrites[Math.floorMod(locks.get(i).name().id(), COUNTERS)] = ++writes;
       }
     }
+  }
+
+  /** The higher levels lock a parent at once, since they could not look past its removal later. */
+  @Override
+  public boolean defersParents(long keyOid, ForeignKey.Timing timing) {
+    return transaction.deferredReferences().isDeferred(keyOid, timing)
+        && transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
   }
 
   @Override
@@ -120,7 +130,12 @@ public final class SessionTriggers implements TriggerSession {
     busy.requireUnchanged(
         command, before, after, transaction.deferredReferences().triggers().tables());
     BusyTables.requireNoPendingKeys(
-        command, before, after, transaction.deferredReferences()::isPending);
+        command,
+        before,
+        after,
+        key ->
+            new DeferredParents(transaction, before, executor.evaluation(List.of()))
+                .isPending(key));
   }
 
   /** Makes a call that was put off, unless its trigger was dropped meanwhile. */
