@@ -32,6 +32,7 @@ final class Crew implements World {
   private final Workload workload;
   private final Actor.Ticks ticks = new Actor.Ticks();
   private final List<Actor> clients = new ArrayList<>();
+  private final boolean healthy;
   private boolean isReady;
   private boolean over;
   private int running;
@@ -51,6 +52,7 @@ final class Crew implements World {
     this.clock = clock;
     this.random = random;
     this.workload = workload;
+    this.healthy = focus.equals(Focus.HEALTHY);
     int count = 2 + random.nextInt(5);
     double slow = focus.slowClients() ? 0.5 : random.chance(0.4) ? random.nextDouble() : 0;
     for (int i = 1; i <= count; i++) {
@@ -183,5 +185,10 @@ final class Crew implements World {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  @Override
+  public boolean isHealthy() {
+    return healthy;
   }
 }

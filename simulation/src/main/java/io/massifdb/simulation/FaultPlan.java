@@ -65,6 +65,9 @@ record FaultPlan(
       weights.put(
           fault, fault == Fault.DAMAGE || random.chance(zero) ? 0 : 1 + random.nextInt(WEIGHT_MAX));
     }
+    if (wanted.equals(Focus.HEALTHY.faults())) {
+      weights.clear();
+    }
     weights.put(Fault.NOTHING, 1);
     wanted.forEach(fault -> weights.put(fault, WEIGHT_MAX));
     return weights;

@@ -20,6 +20,13 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
   /** Beside the seed's own faults replicas are damaged, and must be repaired. */
   public static final Focus DAMAGE = on(Fault.DAMAGE).with(TinyLimit.CHECK_INTERVAL);
 
+  /**
+   * Nothing fails and no limit is small, but ranges split, merge and move. READ COMMITTED must give
+   * no 40001.
+   */
+  public static final Focus HEALTHY =
+      on(Fault.SPLIT, Fault.MERGE, Fault.TRANSFER, Fault.MOVE, Fault.NOTHING);
+
   /** Groups of settings that may be so small that a run of seconds meets them. */
   public enum TinyLimit {
     RECORD_TIMEOUT,

@@ -79,6 +79,11 @@ public final class Simulate implements Callable<Integer> {
   @Option(names = "--damage", description = "Also damages replicas; they must be replaced.")
   private boolean damage;
 
+  @Option(
+      names = "--healthy",
+      description = "Only moves ranges; READ COMMITTED must give no 40001.")
+  private boolean healthy;
+
   @Option(names = "--no-shrink", description = "Failures are reported as they are.")
   private boolean plain;
 
@@ -127,6 +132,9 @@ public final class Simulate implements Callable<Integer> {
           .getOut()
           .println("this JDK does not let virtual threads be scheduled: nothing was simulated");
       return 1;
+    }
+    if (healthy && (damage || checks || hunt != null)) {
+      throw new ParameterException(command, "--healthy excludes --damage, --checks and --hunt");
     }
     if (hunt != null) {
       return new BugHunt(command.getOut(), hunt, out).run(planted) == 0 ? 0 : 1;
@@ -200,7 +208,7 @@ public final class Simulate implements Callable<Integer> {
         Duration.ofSeconds(seconds),
         bug,
         skipped,
-        damage ? Focus.DAMAGE : checks ? Focus.CHECKS : Focus.NONE,
+        healthy ? Focus.HEALTHY : damage ? Focus.DAMAGE : checks ? Focus.CHECKS : Focus.NONE,
         witness);
   }
 }

@@ -55,7 +55,7 @@ public final class Simulation {
     timeline.setWitness(settings.witness());
     FaultPlan drawn = FaultPlan.draw(random.split("plan"), settings.focus());
     FaultPlan plan =
-        settings.skipped().contains(SimulationSettings.BACKGROUND)
+        isHealthy() || settings.skipped().contains(SimulationSettings.BACKGROUND)
             ? drawn.withoutBackground()
             : drawn;
     Focus focus =
@@ -85,7 +85,7 @@ public final class Simulation {
             scheduler,
             clock,
             random.split("clients"),
-            settings.workload().draw(random.split("workload")),
+            settings.workload().draw(random.split("workload"), isHealthy()),
             settings.focus());
     zoneFaults = new ZoneFaults(cluster, clock, random.split("zones"));
     nemesis =
@@ -118,7 +118,7 @@ public final class Simulation {
     until(crew::isReady, BOOT_LIMIT, "the tables cannot be created");
     crew.start();
     scheduler.spawn("nemesis", nemesis::run);
-    if (hasZones()) {
+    if (hasZones() && !isHealthy()) {
       scheduler.spawn("zone faults", zoneFaults::run);
     }
     withFaults();
@@ -166,6 +166,10 @@ public final class Simulation {
 
   private boolean hasZones() {
     return settings.workload() == WorkloadKind.PLACEMENT;
+  }
+
+  private boolean isHealthy() {
+    return settings.focus().equals(Focus.HEALTHY);
   }
 
   private void withFaults() {

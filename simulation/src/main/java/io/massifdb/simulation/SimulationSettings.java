@@ -54,6 +54,9 @@ public record SimulationSettings(
     if (focus.equals(Focus.CHECKS) || focus.equals(Focus.DAMAGE)) {
       command.append(focus.equals(Focus.CHECKS) ? " --checks" : " --damage");
     }
+    if (focus.equals(Focus.HEALTHY)) {
+      command.append(" --healthy");
+    }
     if (!skipped.isEmpty()) {
       command
           .append(" --skip ")

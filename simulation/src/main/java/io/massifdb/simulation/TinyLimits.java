@@ -37,6 +37,9 @@ final class TinyLimits {
   private TinyLimits() {}
 
   static NodeSettings draw(SeededRandom random, Focus focus) {
+    if (focus.faults().equals(Focus.HEALTHY.faults())) {
+      return NodeSettings.DEFAULT.withAdmission(AdmissionSettings.forProcessors(2));
+    }
     Set<TinyLimit> wanted = focus.limits();
     NodeSettings settings =
         NodeSettings.DEFAULT.withAdmission(

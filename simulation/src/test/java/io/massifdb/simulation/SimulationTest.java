@@ -42,4 +42,25 @@ class SimulationTest {
     assertThat(outcome.statistics().committed()).isPositive();
     assertThat(outcome.faults()).isNotEmpty();
   }
+
+  @ParameterizedTest
+  @EnumSource(
+      names = {
+        "BANK_INDEX",
+        "QUEUE",
+        "REFERENCES",
+        "PARCELS",
+        "PARTITIONS",
+        "CATALOG",
+        "MUTEX",
+        "MIGRATIONS"
+      })
+  void readCommittedGivesNoSerializationFailureOnAHealthyCluster(WorkloadKind workload) {
+    Outcome outcome =
+        Simulation.run(
+            new SimulationSettings(
+                8, workload, FAULTS, InjectedBug.NONE, Set.of(), Focus.HEALTHY, null));
+    assertThat(outcome.failure()).as(outcome.report()).isEmpty();
+    assertThat(outcome.statistics().committed()).isPositive();
+  }
 }

@@ -129,6 +129,7 @@ public final class Actor {
       inTransaction = true;
       willing = body.getAsBoolean();
     } catch (SqlException e) {
+      expectNoConflict(begin, e);
       expectNoBug(e);
       willing = false;
     }
@@ -144,6 +145,7 @@ public final class Actor {
       }
       return count(Fate.COMMITTED);
     } catch (SqlException e) {
+      expectNoConflict(begin, e);
       expectNoBug(e);
       undo();
       return count(REFUSED.contains(e.state().code()) ? Fate.ABORTED : Fate.UNKNOWN);
@@ -320,6 +322,16 @@ public final class Actor {
             || code.startsWith("22");
     if (broken && !tolerated.contains(code) && !tolerated.contains(code.substring(0, 2))) {
       throw new InvariantViolation("unexpected error " + code + ": " + e.message());
+    }
+  }
+
+  /** PostgreSQL has one such error at READ COMMITTED, for a row that has left its partition. */
+  private void expectNoConflict(String begin, SqlException e) {
+    if (world.isHealthy()
+        && begin.startsWith(Isolation.READ_COMMITTED.begin())
+        && e.state().code().equals("40001")
+        && !e.message().contains("moved to another partition")) {
+      throw new InvariantViolation("40001 at READ COMMITTED on a healthy cluster: " + e.message());
     }
   }
 }

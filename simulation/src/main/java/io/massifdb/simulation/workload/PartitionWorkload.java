@@ -40,6 +40,13 @@ final class PartitionWorkload implements Workload {
           "INSERT INTO items SELECT id, lane, tags FROM items_2",
           "DROP TABLE items_2");
 
+  /** These lock one leaf alone, so it changes under the statements that route rows to it. */
+  private static final List<String> LEAF_CHANGES =
+      List.of(
+          "CREATE INDEX IF NOT EXISTS by_lane ON items_0 (lane, id)",
+          "DROP INDEX IF EXISTS by_lane",
+          "REINDEX TABLE items_0");
+
   private final Isolation isolation;
 
   PartitionWorkload(Isolation isolation) {
@@ -94,9 +101,22 @@ final class PartitionWorkload implements Workload {
                     return true;
                   });
       var _ = actor.tolerating();
+    } else if (actor.random().chance(0.1)) {
+      actor.attempt(LEAF_CHANGES.get(actor.random().nextInt(LEAF_CHANGES.size())));
+    } else if (actor.random().chance(0.3)) {
+      var _ = actor.transact(isolation.begin(), () -> moveToFirstLane(actor));
     } else {
       var _ = actor.transact(isolation.begin(), () -> move(actor));
     }
+  }
+
+  /** It reads no row of the first lane, so it locks that only when a row arrives. */
+  private static boolean moveToFirstLane(Actor actor) {
+    var _ =
+        actor.query(
+            "UPDATE items SET lane = 0, tags = '{0}' WHERE lane = $1::int",
+            1 + actor.random().nextInt(LANES - 1));
+    return true;
   }
 
   private static boolean move(Actor actor) {

@@ -58,8 +58,8 @@ public enum WorkloadKind {
   MIGRATIONS;
 
   /** A workload with the details drawn. */
-  public Workload draw(SeededRandom random) {
-    Isolation isolation = Isolation.draw(random);
+  public Workload draw(SeededRandom random, boolean readCommitted) {
+    Isolation isolation = readCommitted ? Isolation.READ_COMMITTED : Isolation.draw(random);
     boolean oneSnapshot = isolation != Isolation.READ_COMMITTED;
     return switch (this) {
       case APPEND ->

@@ -17,5 +17,8 @@ public interface World {
   /** Starts work on a thread of some node, where it ends with a crash; not if that node is down. */
   void onAnyNode(Consumer<SqlServices> work);
 
+  /** Whether no node fails or stalls in this run. */
+  boolean isHealthy();
+
   void sleep(Duration duration);
 }

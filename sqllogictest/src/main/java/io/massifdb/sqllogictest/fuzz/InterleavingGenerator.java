@@ -119,7 +119,15 @@ final class InterleavingGenerator {
                   "INSERT INTO $t VALUES ($n, $v, $n) ON CONFLICT DO NOTHING",
                   "INSERT INTO $t VALUES ($v, $v, $n) ON CONFLICT (u) DO UPDATE SET v = $t.v + $v",
                   "UPDATE $t SET u = $n WHERE id = $k",
-                  "UPDATE $t SET v = v + $v WHERE u = $k");
+                  "UPDATE $t SET v = v + $v WHERE u = $k",
+                  "UPDATE $t SET v = $t.v + item.v FROM item WHERE item.id = $t.u AND $t.id = $k",
+                  "DELETE FROM $t WHERE id = $k AND v IN (SELECT v FROM item)",
+                  "SELECT $t.v, item.v FROM $t JOIN item ON item.id = $t.u WHERE $t.id = $k FOR"
+                      + " UPDATE OF $t",
+                  "MERGE INTO $t USING (VALUES ($k)) s (id) ON $t.id = s.id WHEN MATCHED AND v < 10"
+                      + " THEN UPDATE SET v = v + $v WHEN NOT MATCHED THEN INSERT VALUES (s.id,"
+                      + " $v)",
+                  "UPDATE item SET v = $v WHERE id = $k");
       case REFERENCES, NEW_KEYS ->
           fill(
               theme == Theme.REFERENCES ? "child" : "loose",
@@ -228,6 +236,8 @@ final class InterleavingGenerator {
                   "ALTER TABLE part DETACH PARTITION part_a",
                   "CREATE TABLE part_d PARTITION OF part FOR VALUES IN (4)",
                   "DROP TABLE part_b",
+                  "CREATE UNIQUE INDEX ON part_a (v)",
+                  "ALTER TABLE part_a ADD CHECK (v < 13)",
                   "TRUNCATE part_a");
           case VIEWS ->
               choices.any(

@@ -64,6 +64,16 @@ final class InterleavingSite implements AutoCloseable {
         observer,
         "DROP SCHEMA IF EXISTS fuzz CASCADE; CREATE SCHEMA fuzz;\n"
             + InterleavingSchema.script(tested));
+    if (tested.mentions("part_")) {
+      // PostgreSQL locks a partition's parent only the first time that a connection needs its
+      // bounds.
+      for (Server connection : connections) {
+        CrossDifference.require(
+            connection,
+            "SELECT pg_get_partition_constraintdef('part_a'::regclass),"
+                + " pg_get_partition_constraintdef('part_b'::regclass)");
+      }
+    }
   }
 
   CompletableFuture<Outcome> send(Step step) {

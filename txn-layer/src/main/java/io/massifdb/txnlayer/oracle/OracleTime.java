@@ -14,6 +14,11 @@ final class OracleTime {
   private long fromMillis;
   private long fromNanos;
 
+  /** Whether the wall clock lay behind at the last reading. */
+  boolean isBehind() {
+    return behind;
+  }
+
   /**
    * @param wallMillis what the wall clock says
    * @param nanos a clock that is never set

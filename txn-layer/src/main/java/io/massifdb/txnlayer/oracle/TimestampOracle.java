@@ -24,6 +24,13 @@ final class TimestampOracle {
   /** The counter of a chosen snapshot; never issued. */
   static final int COUNTER_NEVER_ISSUED = (1 << Timestamp.COUNTER_BITS) - 1;
 
+  /**
+   * A new term skips the rest of its predecessor's window, and so runs ahead of the wall clock.
+   * Until the clock has caught up, windows are this many times shorter: else a few quick moves of
+   * the oracle would skip the leases of all nodes, and their locks with them.
+   */
+  private static final int SHORTER_WHILE_AHEAD = 6;
+
   private final long windowMillis;
   private final long jumpMillisMax;
   private final OracleTime time = new OracleTime();
@@ -82,7 +89,7 @@ final class TimestampOracle {
 
   /** True when the next window should be made durable in the background. */
   boolean wantsExtension(long currentTerm, long presentMillis) {
-    long reserve = Timestamp.ofMillis(windowMillis / 2).value();
+    long reserve = Timestamp.ofMillis(windowMillis(time.isBehind()) / 2).value();
     return currentTerm == term
         && Math.max(next, Timestamp.ofMillis(presentMillis).value()) + reserve > end;
   }
@@ -96,7 +103,12 @@ final class TimestampOracle {
       return null;
     }
     long from = Math.max(durableEnd.value(), Timestamp.ofMillis(presentMillis).value());
-    return new Timestamp(from + Timestamp.ofMillis(windowMillis).value());
+    boolean skips = durableEnd.value() > end && durableEnd.millis() > presentMillis;
+    return new Timestamp(from + Timestamp.ofMillis(windowMillis(skips || time.isBehind())).value());
+  }
+
+  private long windowMillis(boolean ahead) {
+    return ahead ? Math.ceilDiv(windowMillis, SHORTER_WHILE_AHEAD) : windowMillis;
   }
 
   /** What {@link #windowEnd} found wrong. */
