@@ -133,4 +133,25 @@ class ConcurrentlyTest {
       assertThat(s.c.rows("TABLE d1")).hasSize(2);
     });
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "INITIALLY DEFERRED"})
+  void anExclusionConstraintHoldsWhileItIsRebuilt(String timing) {
+    s.play(() -> {
+      s.c.run(
+          "CREATE TABLE other ()",
+          "ALTER TABLE t ADD CONSTRAINT apart EXCLUDE USING gist (int4range(v, v + 1) WITH &&) "
+              + timing,
+          "SET lock_timeout = 100");
+      LEVELS.forEach(level -> besideWriters("REINDEX TABLE CONCURRENTLY t", level));
+      s.a.run("BEGIN", insert());
+      Supplier<String> rebuild = s.b.start("REINDEX INDEX CONCURRENTLY apart");
+      assertThat(s.c.outcome("INSERT INTO t VALUES (4, 3)")).startsWith("23P01").contains("apart");
+      s.a.run("COMMIT");
+      assertThat(rebuild.get()).isEqualTo("ok");
+      assertThat(s.c.outcome("INSERT INTO t VALUES (4, " + id + ")"))
+          .startsWith("23P01")
+          .contains("apart");
+    });
+  }
 }

@@ -1,18 +1,13 @@
 package io.massifdb.simulation;
 
-import org.junit.jupiter.params.provider.CsvSource;
-
-import java.util.List;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.function.Supplier;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import org.junit.jupiter.params.provider.ValueSource;
-
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Statements lock the partitions that their rows reach, and DETACH CONCURRENTLY holds up nobody
 /// else.
@@ -140,6 +135,20 @@ class PartitionLocksTest {
       assertThat(s.b.outcome("DELETE FROM t WHERE id = 3")).startsWith("23503");
       assertThat(detach.get()).isEqualTo("ok");
       assertThat(s.a.outcome("ALTER TABLE d DETACH PARTITION d1 FINALIZE")).isEqualTo("ok");
+    });
+  }
+
+  @Test
+  void anOlderTransactionDoesNotRelyOnTheBoundsOfADetachedChild() {
+    play(() -> {
+      s.a.run(
+          "INSERT INTO t VALUES (11, 0), (50, 0)",
+          "ALTER TABLE d ADD FOREIGN KEY (k) REFERENCES t");
+      s.b.run("BEGIN ISOLATION LEVEL REPEATABLE READ", "TABLE d");
+      Supplier<String> detach = s.a.start(DETACH);
+      s.c.run("INSERT INTO d1 VALUES (50, 0)");
+      assertThat(s.b.outcome("DELETE FROM t WHERE id = 50; COMMIT")).startsWith("40001");
+      assertThat(detach.get()).isEqualTo("ok");
     });
   }
 }

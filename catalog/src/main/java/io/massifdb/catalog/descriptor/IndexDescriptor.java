@@ -167,7 +167,8 @@ public record IndexDescriptor(
 
   /// Whether it belongs to an EXCLUDE constraint.
   public boolean excludes() {
-    return method != null && method.excludes();
+    // The copy that REINDEX CONCURRENTLY builds has the entries, but is not the constraint.
+    return constraint && method != null && method.excludes();
   }
 
   public IndexDescriptor withName(String newName) {

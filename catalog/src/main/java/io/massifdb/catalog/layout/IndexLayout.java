@@ -226,7 +226,7 @@ public record IndexLayout(
 
   /// Whether it belongs to an EXCLUDE constraint.
   public boolean excludes() {
-    return inverted != null && inverted.method().excludes();
+    return inverted != null && inverted.excludes();
   }
 
   /// Where a scan finds the column, which the index must cover.

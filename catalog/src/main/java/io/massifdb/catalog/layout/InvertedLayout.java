@@ -36,11 +36,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param prefix of all keys of the index
 /// @param rowPrefix of all keys of the table's primary index
+/// @param excludes whether writers keep an exclusion constraint by it
 /// @param deferrable whether its constraint is checked after the statement or later
 /// @param selfContained whether its expressions name no object that a user can redefine
 public record InvertedLayout(
     Key prefix,
     Key rowPrefix,
+    boolean excludes,
     boolean deferrable,
     IndexMethod method,
     List<Part> parts,
@@ -77,6 +79,7 @@ public record InvertedLayout(
     return new InvertedLayout(
         new Key(KeyCodec.indexPrefix(table.id(), index.id())),
         new Key(KeyCodec.indexPrefix(table.id(), table.primary().id())),
+        index.excludes(),
         index.timing().isDeferrable(),
         method,
         parts,

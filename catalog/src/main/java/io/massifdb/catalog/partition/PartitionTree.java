@@ -159,4 +159,17 @@ public final class PartitionTree {
             child ->
                 part(child, index.oid()).filter(it -> isComplete(catalog, child, it)).isPresent());
   }
+
+  /// Whether a search through an ancestor for the values of these columns may prune the partition.
+  public static boolean isPrunedBy(
+      CatalogSnapshot catalog, TableDescriptor partition, List<Integer> columnIds) {
+    return Each.any(
+        ancestors(catalog, partition),
+        parent ->
+            Each.any(
+                parent.partitioning().keyColumnIds(),
+                id ->
+                    parent.column(id).hidden()
+                        || columnIds.containsAll(columnIds(parent, List.of(id), partition))));
+  }
 }

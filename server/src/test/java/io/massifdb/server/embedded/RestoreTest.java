@@ -1,5 +1,9 @@
 package io.massifdb.server.embedded;
 
+import java.util.HexFormat;
+
+import io.massifdb.expression.codec.KeyCodec;
+
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -389,6 +393,8 @@ class RestoreTest {
     long job = start("RESTORE TABLE t" + latest);
     await(() -> job(job).progress().rows() == 5000);
     assertThat(job(job).progress().fraction()).isBetween(0.5, 0.95);
+    // Once the job has released its borders, such small ranges may be merged at any moment.
+    run(session, "CREATE TEMP TABLE during AS TABLE massif_internal.massif_ranges");
     refused("42P01", "does not exist", "TABLE t");
     run(session, "PAUSE JOB " + job);
     release.countDown();
@@ -402,7 +408,15 @@ class RestoreTest {
     assertThat(
             rows(
                 session,
-                "SELECT count(*), count(DISTINCT leaseholder) > 1 FROM massif_ranges_of('t')"))
+                "SELECT count(*), count(DISTINCT leaseholder) > 1 FROM during WHERE end_key > '%1$s8000' AND start_key < '%1$sff'"
+                    .formatted(
+                        HexFormat.of()
+                                .formatHex(
+                                    KeyCodec.indexPrefix(
+                                        Long.parseLong(
+                                            rows(session, "SELECT 't'::regclass::oid").getFirst()),
+                                        1))
+                            + "01")))
         .containsExactly("6|t");
   }
 

@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.DdlContext;
@@ -9,7 +8,6 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
-import java.util.function.BiPredicate;
 
 /// Decides whether a statement with CONCURRENTLY can leave the users of its tables alone.
 final class ConcurrentChanges {
@@ -36,8 +34,7 @@ final class ConcurrentChanges {
                         .filter(old ->
                             ChangedTables.hasSameRows(old, table)
                                 && old.foreignKeys().equals(table.foreignKeys()))
-                        .isPresent())
-            && !anyNewIndex(change, (_, index) -> index.excludes()));
+                        .isPresent()));
   }
 
   /// The change as it will be made. The client is told where CONCURRENTLY has no effect.
@@ -54,21 +51,20 @@ final class ConcurrentChanges {
                 "00000",
                 DdlTags.of(statement, -1) + " CONCURRENTLY blocks other users of the table here",
                 "It runs concurrently only outside of a transaction block, in a finalized cluster,"
-                    + " and not for exclusion constraints or expressions that the rows store."))
+                    + " and not for  expressions that the rows store."))
         : change;
   }
 
   static boolean indexesExpressions(SchemaChange change) {
-    return anyNewIndex(change, (table, index) -> !table.expressionsOf(index).isEmpty());
-  }
 
-  private static boolean anyNewIndex(
-      SchemaChange change, BiPredicate<TableDescriptor, IndexDescriptor> test) {
     return Each.any(
         change.newIndexes(),
         it -> {
           TableDescriptor table = change.catalog().table(it.tableId()).orElseThrow();
-          return table.findIndex(it.indexId()).filter(index -> test.test(table, index)).isPresent();
+          return table
+              .findIndex(it.indexId())
+              .filter(index -> !table.expressionsOf(index).isEmpty())
+              .isPresent();
         });
   }
 }

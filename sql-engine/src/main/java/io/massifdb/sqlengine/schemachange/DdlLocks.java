@@ -176,16 +176,9 @@ final class DdlLocks {
   private boolean keepsItsKeys(TableDescriptor partition) {
     CatalogSnapshot catalog = context.catalog();
     return detachesConcurrently()
-        && Each.all(
-            PartitionTree.ancestors(catalog, partition),
-            parent ->
-                Each.all(
-                    parent.partitioning().keyColumnIds(),
-                    column ->
-                        !parent.column(column).hidden()
-                            && !Each.any(
-                                PartitionTree.foreignKeys(catalog, parent),
-                                it -> it.columnIds().contains(column))));
+        && !Each.any(
+            PartitionTree.foreignKeys(catalog, partition),
+            it -> PartitionTree.isPrunedBy(catalog, partition, it.columnIds()));
   }
 
   /// The referenced tables by the oids of the keys, also of those that a partition inherits.

@@ -99,9 +99,18 @@ record CatalogGap(
           .forEach(child ->
               PartitionTree.foreignKeys(catalog, child).stream()
                   .filter(it -> it.referencedTableId() == each.id())
-                  .forEach(it -> keys.add(meaning(child, it))));
+                  .forEach(it ->
+                      keys.add(List.of(meaning(child, it), prunedThrough(catalog, child, it)))));
     }
     return keys;
+  }
+
+  /// A search for children relies on the bounds of a partition, which end when it is detached.
+  private static List<Long> prunedThrough(
+      CatalogSnapshot catalog, TableDescriptor child, ForeignKey key) {
+    return PartitionTree.isPrunedBy(catalog, child, key.columnIds())
+        ? Each.map(PartitionTree.ancestors(catalog, child), TableDescriptor::id)
+        : List.of();
   }
 
   private static List<Object> meaning(TableDescriptor child, ForeignKey key) {
