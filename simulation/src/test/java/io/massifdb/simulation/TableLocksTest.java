@@ -261,4 +261,17 @@ class TableLocksTest {
       assertThat(lock.get()).startsWith("42501");
     });
   }
+
+  @Test
+  void aRestartDoesNotShortenTheWaitForWhatTheNodeHeld() {
+    s.play(() -> {
+      s.c.run(BEGIN, "INSERT INTO t VALUES (4, 4)");
+      SimulatedMachine machine = s.world.cluster().machines().get(2);
+      machine.crash();
+      machine.start(false);
+      s.world.sleep(Duration.ofSeconds(2));
+      assertThat(s.another(2).rows("TABLE t")).hasSize(3);
+      assertThat(s.a.start("CREATE INDEX ON t (v)").get()).isEqualTo("ok");
+    });
+  }
 }

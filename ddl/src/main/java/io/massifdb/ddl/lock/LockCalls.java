@@ -1,5 +1,7 @@
 package io.massifdb.ddl.lock;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.TransactionId;
 import java.time.Duration;
@@ -14,13 +16,23 @@ record LockCalls(LockManager manager) {
         switch (call) {
           case LockCall.Raise(var claims, var patience) -> {
             claims.forEach(it -> manager.local.raise(it.name(), it.claim()));
+            List<Holder> earlier = earlierProcess();
             yield patiently(
                 patience,
-                () -> Each.map(claims, it -> manager.local.inTheWay(it.name(), it.claim())));
+                () ->
+                    Each.map(
+                        claims,
+                        it ->
+                            earlier.isEmpty()
+                                ? manager.local.inTheWay(it.name(), it.claim())
+                                : earlier));
           }
           case LockCall.Older older -> {
+            List<Holder> earlier = earlierProcess();
             var _ = manager.services.catalog().atLeast(older.catalogVersion());
-            yield patiently(older.patience(), () -> List.of(manager.local.olderUsers(older)));
+            yield patiently(
+                older.patience(),
+                () -> List.of(earlier.isEmpty() ? manager.local.olderUsers(older) : earlier));
           }
           case LockCall.Identify(var claims) -> Each.map(claims, it -> ownerOf(it.claim()));
           case LockCall.Lift(var claims, long version) -> {
@@ -34,6 +46,18 @@ record LockCalls(LockManager manager) {
           }
         };
     return new LockAnswer(Each.map(entries, it -> Each.map(it, LockCalls::owner)));
+  }
+
+  /// An owner that stands for the sessions of the node's earlier process, while one of them may
+  /// commit.
+  private List<Holder> earlierProcess() {
+    if (!manager.isStarted()) {
+      // The caller takes the node for silent, and so watches its lease.
+      throw new SqlException(SqlState.CANNOT_CONNECT_NOW, "the node is starting");
+    }
+    return manager.sweeper.earlierMayCommit()
+        ? List.of(new Holder(Integer.MIN_VALUE, () -> {}))
+        : List.of();
   }
 
   private List<Holder> ownerOf(Claim claim) {

@@ -109,6 +109,12 @@ public final class LockManager implements AutoCloseable {
     tickets.start(drawn);
   }
 
+  /// No message of this node's earlier process can be on its way: it has no peers, or they all run
+  /// in this process.
+  public void nothingEarlierArrives() {
+    sweeper.nothingEarlierArrives();
+  }
+
   /// Called when the node has written a lease after a gap, before it loads the catalog.
   public void rejoin() {
     sweeper.rejoin();

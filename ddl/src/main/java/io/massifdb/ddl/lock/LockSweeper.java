@@ -28,6 +28,9 @@ final class LockSweeper {
   /// Until then the node's earlier process may have a commit on its way.
   private volatile Timestamp earlierLeaseEnd = Timestamp.ZERO;
 
+  /// Whether such a commit can reach a node that has outlived that process.
+  private volatile boolean earlierMayArrive = true;
+
   private long seenActivity;
 
   private record Kept(Holder holder, List<Ticket> tickets, Timestamp until) {}
@@ -39,6 +42,18 @@ final class LockSweeper {
 
   void start(Timestamp end) {
     earlierLeaseEnd = end;
+  }
+
+  void nothingEarlierArrives() {
+    earlierMayArrive = false;
+  }
+
+  /// Nobody knows which weak locks the earlier process had, so strong claims wait as they do for a
+  /// dead node.
+  boolean earlierMayCommit() {
+    return earlierMayArrive
+        && !hasPassed(earlierLeaseEnd)
+        && manager.services.now().get().isBefore(earlierLeaseEnd);
   }
 
   /// The node had no lease, so strong claims were granted without asking it.

@@ -18,6 +18,8 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -116,7 +118,11 @@ final class LeaseRenewal {
     renewal.lock();
     try {
       if (!locks.isStarted()) {
-        NodeLeases.Entry earlier = leases.all().get(self);
+        Map<NodeId, NodeLeases.Entry> all = leases.all();
+        NodeLeases.Entry earlier = all.get(self);
+        if (all.keySet().equals(Set.of(self))) {
+          locks.nothingEarlierArrives();
+        }
         locks.start(transactions.now(), earlier == null ? Timestamp.ZERO : earlier.expiry());
       }
       Timestamp end = book.node().expiry();

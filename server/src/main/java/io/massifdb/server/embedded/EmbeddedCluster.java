@@ -109,6 +109,7 @@ public final class EmbeddedCluster implements AutoCloseable {
       nodes.forEach(node -> node.ready().join());
       for (NodeProcess node : nodes) {
         ClusterVersion version = Objects.requireNonNull(node.node()).version();
+        Objects.requireNonNull(node.node()).services().catalog().locks().nothingEarlierArrives();
         version.finalizeByItself();
         var _ = version.confirmActive(FormatFeature.newest());
       }

@@ -103,6 +103,7 @@ final class EmbeddedNode {
       // One clock, and no operator: a folder that has rested for years still opens.
       node.acceptClock();
       node.version().finalizeByItself();
+      node.services().catalog().locks().nothingEarlierArrives();
       sql =
           new SqlServer(
               self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler, null);
