@@ -33,10 +33,10 @@ import io.massifdb.execution.operator.join.NestedLoopJoinOperator;
 import io.massifdb.execution.operator.join.SpillingHashJoin;
 import io.massifdb.execution.operator.scan.InvertedScanOperator;
 import io.massifdb.execution.operator.scan.KeyLookupOperator;
-import io.massifdb.execution.operator.scan.LockPartitionRowsOperator;
 import io.massifdb.execution.operator.scan.LockRowsOperator;
 import io.massifdb.execution.operator.scan.LookupInput;
 import io.massifdb.execution.operator.scan.PointGetOperator;
+import io.massifdb.execution.operator.scan.Retester;
 import io.massifdb.execution.operator.scan.ScanOperator;
 import io.massifdb.execution.operator.scan.SystemTableOperator;
 import io.massifdb.execution.operator.sort.SortOperator;
@@ -177,10 +177,7 @@ public final class OperatorFactory {
       case PhysicalPlan.InvertedScan scan -> new InvertedScanOperator(scan, context, scope);
       case PointGet get -> new PointGetOperator(get, batchRows(plan), context.data(), scope);
       case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);
-      case PhysicalPlan.LockRows lock ->
-          new LockRowsOperator(lock, create(lock.input()), context.data(), scope);
-      case PhysicalPlan.LockPartitionRows lock ->
-          new LockPartitionRowsOperator(lock, create(lock.input()), context.data(), scope);
+      case PhysicalPlan.LockRows lock -> lockRows(lock);
       case PhysicalPlan.Append append -> new AppendOperator(append, this::create, scope);
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
@@ -246,6 +243,15 @@ public final class OperatorFactory {
     Operator entries =
         given.containsKey(plan.input()) ? null : LookupInput.of(plan, context.data(), evaluation);
     return entries == null ? create(plan.input()) : measured(plan.input(), entries);
+  }
+
+  private Operator lockRows(PhysicalPlan.LockRows plan) {
+    ScopedEvaluation scope = new ScopedEvaluation(evaluation);
+    OperatorFactory inner = nested(context.withProfile(null), scope);
+    inner.read = new HashSet<>();
+    Retester retester =
+        new Retester(plan.retest(), scope, () -> inner.withCtes(plan.retest().query()));
+    return new LockRowsOperator(plan, create(plan.input()), retester, context.data(), evaluation);
   }
 
   private Operator apply(Apply plan) {
@@ -401,7 +407,7 @@ public final class OperatorFactory {
     return new RecursionOperator(plan, seed, step, own, context);
   }
 
-  private Operator withCtes(PhysicalPlan.WithCtes plan) {
+  private WithCtesOperator withCtes(PhysicalPlan.WithCtes plan) {
     List<CteRows> own = new ArrayList<>();
     for (PhysicalPlan.Cte cte : plan.ctes()) {
       own.add(new CteRows(create(cte.plan()), cte.plan().types(), context));

@@ -14,6 +14,11 @@ public final class WithCtesOperator implements Operator {
     this.body = body;
   }
 
+  /// For a caller that runs it many times over the same rows of the CTEs.
+  public Operator body() {
+    return body;
+  }
+
   @Override
   public void open() {
     body.open();

@@ -217,7 +217,7 @@ public final class Trees {
   }
 
   /// Calcite's factory would ask for the order of the rows, which nobody reads.
-  private static RelNode project(
+  public static RelNode project(
       RelNode input,
       List<? extends RexNode> columns,
       List<String> names,

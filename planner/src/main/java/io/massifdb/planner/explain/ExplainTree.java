@@ -2,12 +2,14 @@ package io.massifdb.planner.explain;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.planner.explain.ExplainNode.Property;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.plan.LockedTable;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
@@ -95,8 +97,8 @@ final class ExplainTree {
               + lookup.entries().index().name()
               + " on "
               + lookup.entries().tableName();
-      case PhysicalPlan.LockRows lock -> "Lock Rows on " + lock.tableName();
-      case PhysicalPlan.LockPartitionRows lock -> "Lock Rows on " + lock.tableName();
+      case PhysicalPlan.LockRows lock ->
+          "Lock Rows on " + String.join(", ", Each.map(lock.locked(), LockedTable::name));
       case PhysicalPlan.Append append -> "Append on " + append.tableName();
       case PhysicalPlan.PartitionedWrite write -> title(write.statement());
       case SystemTableScan scan -> "System Scan on " + scan.table();

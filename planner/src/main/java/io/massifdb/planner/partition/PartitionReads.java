@@ -1,10 +1,8 @@
 package io.massifdb.planner.partition;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
@@ -28,7 +26,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -59,19 +56,21 @@ public final class PartitionReads {
     this.reader = reader;
   }
 
-  /// @param first null = all rows, in any order
-  public Piece read(
-      SortedSet<Integer> needed,
-      List<Expression> conditions,
-      Locking locking,
-      @Nullable FirstRows first) {
+  public Piece read(SortedSet<Integer> needed, List<Expression> conditions, Locking locking) {
+    return append(survivors(conditions), needed, conditions, locking, null);
+  }
+
+  private Survivors survivors(List<Expression> conditions) {
     List<TableDescriptor> leaves = new ArrayList<>();
-    Survivors survivors = new Survivors(leaves, choice(table, conditions, leaves));
-    if (first == null) {
-      return append(survivors, needed, conditions, locking, null);
-    }
+    return new Survivors(leaves, choice(table, conditions, leaves));
+  }
+
+  /// Null if the rows must be locked above: the first of each partition would be too many.
+  public @Nullable Piece first(
+      SortedSet<Integer> needed, List<Expression> conditions, Locking locking, FirstRows first) {
+    Survivors survivors = survivors(conditions);
     SortedSet<Integer> wide = RelTranslator.withColumns(needed, first.values());
-    if (leaves.size() <= 1 || leavesOne(survivors.choice)) {
+    if (survivors.leaves.size() <= 1 || leavesOne(survivors.choice)) {
       return append(survivors, wide, conditions, locking, first);
     }
     if (first.keys().isEmpty()) {
@@ -82,12 +81,7 @@ public final class PartitionReads {
       return first.of(
           append(survivors, wide, conditions, locking, repeatable ? first.fromStart() : null));
     }
-    // The first rows of each partition would be more than those to lock.
-    wide.addAll(PartitionTree.identity(table, leaves));
-    Piece all = append(survivors, wide, conditions, locking.ofCandidates(), null);
-    PhysicalPlan sorted = first.map(all::map).sorted(all.plan());
-    PhysicalPlan locked = locked(sorted, table, leaves, all::position, locking, queries);
-    return first.limited(new Piece(locked, all.positions(), all.rows()));
+    return null;
   }
 
   private PartitionChoice choice(
@@ -169,36 +163,5 @@ public final class PartitionReads {
                 .allMatch(i ->
                     projections.get(i) instanceof Expression.Column column && column.index() == i);
     return same ? piece.plan() : new PhysicalPlan.Compute(columns, piece.plan(), null, projections);
-  }
-
-  /// Locks each row in its leaf.
-  ///
-  /// @param places in the input, of the columns of the [PartitionTree#identity]
-  public static PhysicalPlan locked(
-      PhysicalPlan input,
-      TableDescriptor table,
-      List<TableDescriptor> leaves,
-      IntUnaryOperator places,
-      Locking locking,
-      QueryPlanner queries) {
-    Function<String, Expression> columns =
-        PartitionKeys.columnsOf(table.publicColumns())
-            .andThen(it -> ExpressionTree.mapColumns(it, places));
-    Map<Long, PhysicalPlan.LockRows> locks = new TreeMap<>();
-    for (TableDescriptor leaf : leaves) {
-      List<Expression> keys =
-          Each.map(
-              leaf.primary().columnIds(),
-              id -> columns.apply(PartitionKeys.nameAbove(leaf.column(id))));
-      locks.put(
-          leaf.id(),
-          new PhysicalPlan.LockRows(
-              input, leaf.name(), queries.layout(leaf).primary(), keys, locking));
-    }
-    return new PhysicalPlan.LockPartitionRows(
-        input,
-        table.name(),
-        ((Expression.Column) columns.apply(Partitioning.TABLE_OID)).index(),
-        locks);
   }
 }

@@ -1,5 +1,6 @@
 package io.massifdb.planner.phase;
 
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.decorrelate.DecorrelateRule;
 import io.massifdb.planner.decorrelate.ExistsToSemiJoinRule;
 import io.massifdb.planner.decorrelate.GuardedSubQueryRule;
@@ -11,11 +12,13 @@ import io.massifdb.planner.decorrelate.RowMembershipRule;
 import io.massifdb.planner.decorrelate.SimplifyExistsRule;
 import io.massifdb.planner.decorrelate.SubQueryRule;
 import io.massifdb.planner.decorrelate.WindowSubQueryRule;
+import io.massifdb.planner.locking.LockPlacement;
 import io.massifdb.planner.rule.CalciteRules;
 import io.massifdb.planner.rule.EarlyLimitRule;
 import io.massifdb.planner.rule.FilteredArgumentRule;
 import io.massifdb.planner.rule.OuterToAntiJoinRule;
 import io.massifdb.planner.rule.VolatileAfterSortRule;
+import io.massifdb.sqlfrontend.algebra.LockingScan;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -84,6 +87,9 @@ public final class Phases {
 
   public RelNode optimize(RelNode root) {
     Survey tree = EVALUATION_ORDER.apply(new Survey(root), trace);
+    if (Each.any(tree.nodes(), it -> it instanceof LockingScan scan && !scan.isDeferred())) {
+      tree = new Survey(LockPlacement.placed(tree.root()));
+    }
     if (tree.hasSubQueries()) {
       tree = GUARDS.apply(tree, trace);
       tree = decorrelates ? SEMI_JOINS.apply(tree, trace) : tree;
@@ -91,5 +97,14 @@ public final class Phases {
     }
     tree = decorrelates ? DECORRELATION.apply(tree, trace) : tree;
     return SIMPLIFICATION.apply(tree, trace).root();
+  }
+
+  /// For the second test of a locked row, which gains nothing from joins. Its pins may hold NULL
+  /// whatever their types say, so it is not simplified.
+  public RelNode withoutSubQueries(RelNode root) {
+    Survey tree = new Survey(root);
+    return tree.hasSubQueries()
+        ? SUB_QUERIES.apply(GUARDS.apply(tree, _ -> {}), _ -> {}).root()
+        : root;
   }
 }

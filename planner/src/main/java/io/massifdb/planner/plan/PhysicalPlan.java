@@ -132,22 +132,10 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// Locks the rows of a table that the input has read, as they are asked for, and passes them on;
-  /// less those that SKIP LOCKED leaves out. Should one have changed since, the transaction or the
-  /// statement meets that conflict as for any other read.
-  ///
-  /// @param keys over the input, the primary key; NULL where an outer join found no row
-  record LockRows(
-      PhysicalPlan input,
-      String tableName,
-      IndexLayout index,
-      List<Expression> keys,
-      Locking locking)
-      implements Unary {
-    public LockRows {
-      keys = List.copyOf(keys);
-    }
-
+  /// Locks the table rows that the input has read, as they are asked for, and passes its rows on,
+  /// less those that SKIP LOCKED leaves out. At READ COMMITTED a row that has changed is tested
+  /// again; at the other levels that is a conflict as for any read.
+  record LockRows(PhysicalPlan input, List<LockedTable> locked, Retest retest) implements Unary {
     @Override
     public List<OutputColumn> columns() {
       return input.columns();
@@ -168,19 +156,6 @@ public sealed interface PhysicalPlan {
     @Override
     public List<PhysicalPlan> children() {
       return inputs;
-    }
-  }
-
-  /// As [LockRows], for the rows of a partitioned table.
-  ///
-  /// @param tableOid the input's column that tells the leaf of a row
-  /// @param partitions by the id of the leaf; each has this node's input
-  record LockPartitionRows(
-      PhysicalPlan input, String tableName, int tableOid, Map<Long, LockRows> partitions)
-      implements Unary {
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
     }
   }
 
@@ -813,16 +788,9 @@ public sealed interface PhysicalPlan {
       case Mutation _ -> false;
       case IndexScan scan -> !scan.locking().locks();
       case PointGet get -> !get.locking().locks();
-      case KeyLookup _, LockRows _, LockPartitionRows _ -> false;
+      case KeyLookup _, LockRows _ -> false;
       default -> Each.all(children(), PhysicalPlan::isReadOnly);
     };
-  }
-
-  /// Whether it locks rows that it cannot test again, so that a newer version restarts it.
-  default boolean locksLate() {
-    return this instanceof LockRows
-        || this instanceof LockPartitionRows
-        || Each.any(children(), PhysicalPlan::locksLate);
   }
 
   /// The tables that the plan touches with the versions that it was made for: the plan is stale

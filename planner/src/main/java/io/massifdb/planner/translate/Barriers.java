@@ -5,6 +5,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Leaks;
 import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.locking.LockPlacement;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import java.util.List;
@@ -23,34 +24,29 @@ public final class Barriers {
       SortedSet<Integer> needed,
       List<Expression> conditions,
       @Nullable FirstRows first,
-      RelTranslator translator,
-      Leaves leaves) {
+      RelTranslator translator) {
     List<Expression> kept = Each.filter(conditions, Barriers::mayLeak);
     List<Expression> pushed = Each.filter(conditions, it -> !mayLeak(it));
     SortedSet<Integer> carried =
         RelTranslator.withColumns(
             RelTranslator.withColumns(needed, kept), first == null ? List.of() : first.values());
-    LateLocks locks = LateLocks.below(barrier, leaves);
+    boolean locks = LockPlacement.holdsLock(barrier, false);
     if (kept.isEmpty()) {
       boolean orders = first != null && !Each.any(first.values(), Barriers::mayLeak);
       Piece rows =
           first != null && orders
               ? translator.first(barrier.getInput(), needed, pushed, first)
               : translator.translate(barrier.getInput(), carried, pushed);
-      if (locks.isEmpty() || locksOnlyItsRows(rows.plan())) {
+      if (!locks || locksOnlyItsRows(rows.plan())) {
         return first == null || orders ? rows : first.of(rows);
       }
     }
-    // Only the rows that pass all conditions are locked.
-    Piece rows =
-        RelTranslator.filtered(
-            translator.translate(locks.rest(), locks.withKeys(carried), pushed), kept);
-    if (first == null || locks.isEmpty()) {
-      return first == null ? locks.above(rows) : first.of(rows);
+    if (locks) {
+      return translator.lockedLate(barrier, needed, conditions, first);
     }
-    return first.limited(
-        locks.above(
-            new Piece(first.map(rows::map).sorted(rows.plan()), rows.positions(), rows.rows())));
+    Piece rows =
+        RelTranslator.filtered(translator.translate(barrier.getInput(), carried, pushed), kept);
+    return first == null ? rows : first.of(rows);
   }
 
   /// A read by key locks before it tests, and would let a role hold up the rows of others.

@@ -1,168 +1,170 @@
 package io.massifdb.planner.translate;
 
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.partition.PartitionReads;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.locking.LockedRows;
+import io.massifdb.planner.locking.Pin;
+import io.massifdb.planner.partition.PartitionKeys;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.LockedTable;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.Retest;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
-import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntUnaryOperator;
-import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.core.Correlate;
-import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Join;
-import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rex.RexInputRef;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// The locks of joined tables, taken above the joins: rows without a partner stay free, and the
-/// tables are read by whatever way is best. A table whose primary key does not get up there, as in
-/// a sub-query with a limit, is locked where it is read.
-final class LateLocks {
-  /// @param key columns of the top node
-  private record Lock(TableLayout table, List<Expression> key, Locking locking) {}
+/// Translates [LockedRows]. The second test comes first, since it tells which columns the
+/// candidates must carry.
+record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
+  /// @param first null = all rows, in any order
+  Piece translate(
+      SortedSet<Integer> needed, List<Expression> conditions, @Nullable FirstRows first) {
+    SortedSet<Integer> shown =
+        RelTranslator.withColumns(needed, first == null ? List.of() : first.values());
+    PhysicalPlan.WithCtes retest = translator.retest(node.retest(), shown, conditions);
+    SortedSet<Integer> carried = new TreeSet<>(shown);
+    node.pins().forEach(pin -> fields(pin).forEach(it -> carried.add(pin.columns().get(it))));
+    if (node.ofMerge()) {
+      carried.add(width() - 1);
+    }
+    Piece rows =
+        node.getInput() instanceof LockingScan scan
+            ? leaves.candidates(scan, carried, conditions)
+            : translator.translate(node.getInput(), carried, conditions);
+    PhysicalPlan plan =
+        new PhysicalPlan.LockRows(
+            first == null ? rows.plan() : first.map(rows::map).sorted(rows.plan()),
+            Each.map(lockedPins(), it -> locked(it, rows)),
+            new Retest(
+                retest,
+                Each.map(node.pins(), it -> outerRow(it, rows)),
+                Each.map(shown, rows::position)));
+    // The other columns keep their old values in a row that was tested again.
+    int[] positions = new int[width()];
+    Arrays.setAll(positions, it -> shown.contains(it) ? rows.position(it) : Piece.ABSENT);
+    Piece locked = new Piece(plan, positions, rows.rows());
+    return first == null ? locked : first.limited(locked);
+  }
 
-  /// @param shown for a column of the table that of the top node
-  private record PartitionsLock(
+  private int width() {
+    return node.getRowType().getFieldCount();
+  }
+
+  private List<Pin> lockedPins() {
+    return Each.filter(node.pins(), it -> it.scan() != null);
+  }
+
+  /// Those that the second test reads, and those that identify a locked row.
+  private SortedSet<Integer> fields(Pin pin) {
+    SortedSet<Integer> fields =
+        new TreeSet<>(translator.rex().fieldsRead(pin.id()).headSet(pin.columns().size()));
+    if (pin.scan() != null) {
+      TableDescriptor table = table(pin);
+      fields.addAll(
+          table.isPartitioned()
+              ? PartitionTree.identity(table, stores(table))
+              : Each.map(
+                  table.primary().columnIds(),
+                  id -> table.publicColumns().indexOf(table.column(id))));
+    }
+    return fields;
+  }
+
+  private Retest.OuterRow outerRow(Pin pin, Piece rows) {
+    SortedSet<Integer> fields = fields(pin);
+    return new Retest.OuterRow(
+        pin.id(),
+        IntStream.range(0, pin.columns().size())
+            .mapToObj(
+                it -> fields.contains(it) ? rows.position(pin.columns().get(it)) : Piece.ABSENT)
+            .toList());
+  }
+
+  private LockedTable locked(Pin pin, Piece rows) {
+    TableDescriptor table = table(pin);
+    Function<String, Expression> columns =
+        PartitionKeys.columnsOf(table.publicColumns())
+            .andThen(it -> rows.map(ExpressionTree.mapColumns(it, pin.columns()::get)));
+    SortedSet<Integer> fields = fields(pin);
+    Map<Long, LockedTable.Store> stores = new TreeMap<>();
+    stores(table).forEach(it -> stores.put(it.id(), store(table, it, fields, columns)));
+    Expression condition =
+        node.ofMerge() && pin.equals(lockedPins().getLast())
+            ? Calls.call(
+                ">",
+                new Column(rows.position(width() - 1), SqlType.INT4),
+                new Expression.Constant(0L, SqlType.INT4))
+            : null;
+    return new LockedTable(
+        table.name(),
+        Locking.of(requireNonNull(pin.scan()).lock()),
+        table.isPartitioned()
+            ? columns.apply(Partitioning.TABLE_OID)
+            : new Expression.Constant(table.id(), SqlType.INT8),
+        stores,
+        condition,
+        node.pins().indexOf(pin),
+        pin.optional());
+  }
+
+  /// @param columns the table's columns in the candidates, by name
+  private LockedTable.Store store(
       TableDescriptor table,
-      List<TableDescriptor> leaves,
-      IntUnaryOperator shown,
-      Locking locking) {
-    List<Integer> key() {
-      return Each.map(PartitionTree.identity(table, leaves), shown::applyAsInt);
-    }
-  }
-
-  private final List<PartitionsLock> inPartitions = new ArrayList<>();
-  private final Leaves leaves;
-  private final List<Lock> locks = new ArrayList<>();
-  private final RelNode rest;
-
-  LateLocks(RelNode top, Leaves leaves) {
-    this(top, top instanceof Join || top instanceof Correlate, leaves);
-  }
-
-  private LateLocks(RelNode top, boolean late, Leaves leaves) {
-    this.leaves = leaves;
-    this.rest = late ? without(top, column -> column) : top;
-  }
-
-  /// For conditions that are tested above the barrier, and before the locks are taken.
-  static LateLocks below(SecurityBarrier barrier, Leaves leaves) {
-    return new LateLocks(barrier.getInput(), true, leaves);
-  }
-
-  boolean isEmpty() {
-    return locks.isEmpty() && inPartitions.isEmpty();
-  }
-
-  /// The top node, which no longer takes these locks.
-  RelNode rest() {
-    return rest;
-  }
-
-  SortedSet<Integer> withKeys(SortedSet<Integer> needed) {
-    SortedSet<Integer> all = new TreeSet<>(needed);
-    inPartitions.forEach(lock -> all.addAll(lock.key()));
-    return RelTranslator.withColumns(
-        all, locks.stream().flatMap(lock -> lock.key().stream()).toList());
-  }
-
-  Piece above(Piece rows) {
-    PhysicalPlan plan = rows.plan();
-    for (Lock lock : locks) {
-      plan =
-          new PhysicalPlan.LockRows(
-              plan,
-              lock.table().name(),
-              lock.table().primary(),
-              rows.map(lock.key()),
-              lock.locking());
-    }
-    for (PartitionsLock lock : inPartitions) {
-      plan =
-          PartitionReads.locked(
-              plan,
-              lock.table(),
-              lock.leaves(),
-              column -> rows.position(lock.shown().applyAsInt(column)),
-              lock.locking(),
-              leaves.queries());
-    }
-    return new Piece(plan, rows.positions(), rows.rows());
-  }
-
-  /// @param shown for a column of the node that of the top node, or [Piece#ABSENT]
-  private RelNode without(RelNode node, IntUnaryOperator shown) {
-    Work.checkpoint();
-    if (node instanceof LockingScan scan) {
-      return scan.isDeferred() ? scan : deferred(scan, shown);
-    }
-    List<RelNode> inputs =
-        switch (node) {
-          case Join _, Correlate _, Filter _, SecurityBarrier _ -> sideBySide(node, shown);
-          case Project project when !project.containsOver() ->
-              List.of(without(project.getInput(), column -> through(project, column, shown)));
-          default -> node.getInputs();
-        };
-    return inputs.equals(node.getInputs()) ? node : node.copy(node.getTraitSet(), inputs);
-  }
-
-  /// The right side of a semi join is not shown.
-  private List<RelNode> sideBySide(RelNode node, IntUnaryOperator shown) {
-    List<RelNode> inputs = new ArrayList<>();
-    int width = 0;
-    for (RelNode input : node.getInputs()) {
-      int offset = width;
-      boolean isShown = offset < node.getRowType().getFieldCount();
-      inputs.add(isShown ? without(input, column -> shown.applyAsInt(offset + column)) : input);
-      width += input.getRowType().getFieldCount();
-    }
-    return inputs;
-  }
-
-  private static int through(Project project, int column, IntUnaryOperator shown) {
-    for (int i = 0; i < project.getProjects().size(); i++) {
-      if (project.getProjects().get(i) instanceof RexInputRef input && input.getIndex() == column) {
-        return shown.applyAsInt(i);
+      TableDescriptor leaf,
+      SortedSet<Integer> fields,
+      Function<String, Expression> columns) {
+    IndexLayout index = leaves.layout(leaf).primary();
+    Function<String, Expression> own = PartitionKeys.columnsOf(leaf.publicColumns());
+    List<Integer> stored = new ArrayList<>();
+    List<Integer> ids = new ArrayList<>();
+    for (int field : fields) {
+      ColumnDescriptor column = table.publicColumns().get(field);
+      Expression value =
+          table.isPartitioned()
+              ? PartitionKeys.shown(column, leaf, own)
+              : new Column(field, column.type());
+      if (value instanceof Column ofLeaf) {
+        stored.add(field);
+        ids.add(leaf.publicColumns().get(ofLeaf.index()).id());
       }
     }
-    return Piece.ABSENT;
+    List<Expression> keys =
+        Each.map(
+            leaf.primary().columnIds(),
+            id ->
+                columns.apply(
+                    table.isPartitioned()
+                        ? PartitionKeys.nameAbove(leaf.column(id))
+                        : leaf.column(id).name()));
+    return new LockedTable.Store(index, keys, Each.map(ids, index::source), stored);
   }
 
-  private RelNode deferred(LockingScan scan, IntUnaryOperator shown) {
-    TableDescriptor table = scan.getTable().unwrapOrThrow(TableDescriptor.class);
-    if (table.isPartitioned()) {
-      PartitionsLock lock =
-          new PartitionsLock(
-              table,
-              PartitionTree.leaves(leaves.queries().catalog(), table),
-              shown,
-              Locking.of(scan.lock()));
-      if (lock.key().contains(Piece.ABSENT)) {
-        return scan;
-      }
-      inPartitions.add(lock);
-      return scan.deferred();
-    }
-    List<Expression> key = new ArrayList<>();
-    for (int id : table.primary().columnIds()) {
-      int column = shown.applyAsInt(table.publicColumns().indexOf(table.column(id)));
-      if (column == Piece.ABSENT) {
-        return scan;
-      }
-      key.add(new Column(column, table.column(id).type()));
-    }
-    locks.add(new Lock(leaves.layout(table), key, Locking.of(scan.lock())));
-    return scan.deferred();
+  private List<TableDescriptor> stores(TableDescriptor table) {
+    return table.isPartitioned()
+        ? PartitionTree.leaves(leaves.queries().catalog(), table)
+        : List.of(table);
+  }
+
+  private static TableDescriptor table(Pin pin) {
+    return requireNonNull(pin.scan()).getTable().unwrapOrThrow(TableDescriptor.class);
   }
 }

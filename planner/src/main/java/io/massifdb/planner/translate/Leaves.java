@@ -85,9 +85,7 @@ public final class Leaves {
 
   Piece scan(TableScan scan, SortedSet<Integer> needed, List<Expression> conditions) {
     RelOptTable table = scan.getTable();
-    if (isStored(scan)) {
-      return table(scan, needed, conditions, null);
-    }
+
     if (table.unwrap(TransientTable.class) != null) {
       return RelTranslator.filtered(workingTable(scan), conditions);
     }
@@ -128,16 +126,47 @@ public final class Leaves {
   }
 
   /// @param first null = all rows, in any order
-  Piece table(
+  /// @return null if the read would lock rows that it does not deliver
+  @Nullable Piece table(
       TableScan scan,
       SortedSet<Integer> needed,
       List<Expression> conditions,
       @Nullable FirstRows first) {
-    TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
+
     Locking locking =
         scan instanceof LockingScan locked && !locked.isDeferred()
             ? Locking.of(locked.lock())
             : Locking.NONE;
+    Piece rows = read(scan, needed, conditions, locking, first);
+    // Only a read by key can test a volatile condition before it locks.
+    return rows != null
+            && locking.locks()
+            && Each.any(conditions, ExpressionTree::isVolatile)
+            && !readsByKey(rows.plan())
+        ? null
+        : rows;
+  }
+
+  private static boolean readsByKey(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Leaf
+        ? plan instanceof PhysicalPlan.PointGet
+        : !(plan instanceof PhysicalPlan.KeyLookup)
+            && Each.all(plan.children(), Leaves::readsByKey);
+  }
+
+  /// The rows of a table that the node right above locks.
+  Piece candidates(LockingScan scan, SortedSet<Integer> needed, List<Expression> conditions) {
+    return Objects.requireNonNull(
+        read(scan, needed, conditions, Locking.of(scan.lock()).ofCandidates(), null));
+  }
+
+  private @Nullable Piece read(
+      TableScan scan,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      Locking locking,
+      @Nullable FirstRows first) {
+    TableDescriptor descriptor = scan.getTable().unwrapOrThrow(TableDescriptor.class);
     if (!descriptor.isPartitioned()) {
       return stored(descriptor, needed, conditions, locking, first, scan instanceof LockingScan);
     }
@@ -147,8 +176,11 @@ public final class Leaves {
             descriptor,
             (leaf, columns, tests, locks, some) ->
                 stored(leaf, columns, tests, locks, some, false));
-    Piece piece = partitions.read(needed, conditions, locking, first);
-    if (first == null && !locking.locks()) {
+    if (first != null) {
+      return partitions.first(needed, conditions, locking, first);
+    }
+    Piece piece = partitions.read(needed, conditions, locking);
+    if (!locking.locks()) {
       List<Integer> shown = List.copyOf(needed);
       partitionLookups.add(
           piece.plan(),
@@ -162,8 +194,7 @@ public final class Leaves {
                               conditions.stream(),
                               more.stream().map(it -> ExpressionTree.mapColumns(it, shown::get)))
                           .toList(),
-                      locking,
-                      null)));
+                      locking)));
     }
     return piece;
   }

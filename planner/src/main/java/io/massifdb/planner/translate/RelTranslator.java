@@ -25,6 +25,8 @@ import io.massifdb.planner.distribute.PartialAggregates;
 import io.massifdb.planner.dml.ConflictRow;
 import io.massifdb.planner.join.JoinTranslator;
 import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.locking.LockPlacement;
+import io.massifdb.planner.locking.LockedRows;
 import io.massifdb.planner.phase.Phases;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -82,6 +84,10 @@ public final class RelTranslator {
   private final PartialAggregates phases;
   private final Exchanges exchanges;
   private final Phases rules;
+  private final PlannerSettings settings;
+
+  /// The translator that has the CTEs of the statement.
+  private RelTranslator statement = this;
 
   /// The shared queries that were met, each behind those that it reads.
   private final List<PhysicalPlan.Cte> ctes = new ArrayList<>();
@@ -96,6 +102,7 @@ public final class RelTranslator {
       Phases rules) {
     this.rex = rex;
     this.rules = rules;
+    this.settings = settings;
     this.leaves = leaves;
     this.estimator = estimator;
     this.joins = new JoinTranslator(this, leaves, estimator, settings);
@@ -179,13 +186,11 @@ public final class RelTranslator {
     if (excludeAll(conditions)) {
       return nothing(node);
     }
-    LateLocks locks = new LateLocks(node, leaves);
-    if (!locks.isEmpty()) {
-      return locks.above(translate(locks.rest(), locks.withKeys(needed), conditions));
-    }
     return switch (node) {
-      case SecurityBarrier barrier ->
-          Barriers.translate(barrier, needed, conditions, null, this, leaves);
+      case LockedRows locked ->
+          new LateLocks(locked, this, leaves).translate(needed, conditions, null);
+      case TableScan scan when Leaves.isStored(scan) -> table(scan, needed, conditions, null);
+      case SecurityBarrier barrier -> Barriers.translate(barrier, needed, conditions, null, this);
       case Gate gate -> filtered(gate(gate), conditions);
       case Filter filter -> translate(filter.getInput(), needed, with(filter, conditions));
       case Project project -> project(project, needed, conditions, null);
@@ -199,7 +204,9 @@ public final class RelTranslator {
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
       case Values values -> filtered(values(values), conditions);
       case SharedScan scan ->
-          filtered(shared(scan.query().id(), scan.query().name(), scan.query().rows()), conditions);
+          filtered(
+              statement.shared(scan.query().id(), scan.query().name(), scan.query().rows()),
+              conditions);
       case Once once -> filtered(shared(once.cteId(), "sub-query", once.rows()), conditions);
       case ConflictRow row -> filtered(row.piece(), conditions);
       case SetOp operation -> setOperation(operation, needed, conditions);
@@ -221,13 +228,9 @@ public final class RelTranslator {
       return first.limited(nothing(node));
     }
     SortedSet<Integer> wide = withColumns(needed, first.values());
-    LateLocks locks = new LateLocks(node, leaves);
-    if (!locks.isEmpty()) {
-      Piece all = translate(locks.rest(), locks.withKeys(wide), conditions);
-      PhysicalPlan sorted = first.map(all::map).sorted(all.plan());
-      return first.limited(locks.above(new Piece(sorted, all.positions(), all.rows())));
-    }
     return switch (node) {
+      case LockedRows locked ->
+          new LateLocks(locked, this, leaves).translate(needed, conditions, first);
       case org.apache.calcite.rel.core.Sort sort
           when sort.fetch == null
               && sort.offset == null
@@ -239,16 +242,48 @@ public final class RelTranslator {
                   needed,
                   conditions,
                   new FirstRows(keys(sort), first.limit(), first.offset())));
-      case SecurityBarrier barrier ->
-          Barriers.translate(barrier, needed, conditions, first, this, leaves);
+      case SecurityBarrier barrier -> Barriers.translate(barrier, needed, conditions, first, this);
       case Filter filter -> first(filter.getInput(), needed, with(filter, conditions), first);
       case Project project when !project.containsOver() ->
           project(project, needed, conditions, first);
-      case TableScan scan when Leaves.isStored(scan) ->
-          leaves.table(scan, needed, conditions, first);
+      case TableScan scan when Leaves.isStored(scan) -> table(scan, needed, conditions, first);
       case Join join -> joins.join(join, wide, conditions, first);
       default -> first.of(translate(node, wide, conditions));
     };
+  }
+
+  private Piece table(
+      TableScan scan,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    Piece rows = leaves.table(scan, needed, conditions, first);
+    return rows != null ? rows : lockedLate(scan, needed, conditions, first);
+  }
+
+  /// The node's rows, of which only those are locked that pass the conditions and are asked for.
+  Piece lockedLate(
+      RelNode node,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    return new LateLocks(LockPlacement.above(node), this, leaves)
+        .translate(needed, conditions, first);
+  }
+
+  /// The second test of a locked row. It shares the statement's CTEs and has sub-queries of its
+  /// own.
+  PhysicalPlan.WithCtes retest(
+      RelNode node, SortedSet<Integer> needed, List<Expression> conditions) {
+    RelTranslator own = new RelTranslator(rex, leaves, estimator, settings, rules);
+    own.statement = statement;
+    Piece row =
+        own.translate(rules.withoutSubQueries(node), needed, conditions)
+            .exactly(
+                List.copyOf(needed),
+                Each.map(needed, node.getRowType().getFieldNames()::get),
+                Each.map(needed, types(node)::get));
+    return new PhysicalPlan.WithCtes(own.ctes, row.plan());
   }
 
   RexTranslator rex() {

@@ -31,8 +31,12 @@ import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexCorrelVariable;
@@ -48,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 /// nothing of Calcite's own evaluation is used.
 public final class RexTranslator {
   private final RexBuilder builder;
+  private final Map<Integer, SortedSet<Integer>> fieldsRead = new HashMap<>();
 
   public RexTranslator(RexBuilder builder) {
     this.builder = builder;
@@ -77,8 +82,14 @@ public final class RexTranslator {
     };
   }
 
-  private static Expression fieldAccess(RexFieldAccess access) {
+  /// The fields of an outer row that the expressions so far have read.
+  SortedSet<Integer> fieldsRead(int correlation) {
+    return fieldsRead.computeIfAbsent(correlation, _ -> new TreeSet<>());
+  }
+
+  private Expression fieldAccess(RexFieldAccess access) {
     if (access.getReferenceExpr() instanceof RexCorrelVariable variable) {
+      fieldsRead(variable.id.getId()).add(access.getField().getIndex());
       return new Correlation(
           variable.id.getId(), access.getField().getIndex(), RelTypes.toSqlType(access.getType()));
     }

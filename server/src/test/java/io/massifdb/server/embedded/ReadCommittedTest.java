@@ -43,7 +43,11 @@ class ReadCommittedTest {
    * followed by a step `session ... [=> outcome]`. Session S is outside of a transaction.
    */
   static Stream<Named<List<String>>> scenarios() throws IOException {
-    return Stream.concat(scenariosOf("read-committed.txt"), scenariosOf("row-locks.txt"));
+    return Stream.of(
+            scenariosOf("read-committed.txt"),
+            scenariosOf("row-locks.txt"),
+            scenariosOf("second-tests.txt"))
+        .flatMap(it -> it);
   }
 
   private static Stream<Named<List<String>>> scenariosOf(String file) throws IOException {

@@ -184,7 +184,7 @@ public final class CopyRunner {
     EvaluationContext evaluation = executor.evaluation(List.of());
     long[] count = {0};
     long mark = writer.mark();
-    executor.retries().holdOutput(plan, writer);
+
     executor.forEachBatch(
         plan,
         batch -> count[0] += write(batch, types, names, options, evaluation),

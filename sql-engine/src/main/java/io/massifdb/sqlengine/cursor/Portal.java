@@ -116,9 +116,7 @@ public final class Portal {
 
   static StatementView viewOf(Transaction transaction, PlannedStatement plan) {
     return transaction.suspendStatement(
-        transaction.isolation() == IsolationLevel.READ_COMMITTED
-            ? plan.plan().locksLate()
-            : !plan.readOnly());
+        transaction.isolation() != IsolationLevel.READ_COMMITTED && !plan.readOnly());
   }
 
   public boolean isFinished() {

@@ -185,7 +185,7 @@ public final class PortalRunner {
       int maxRows) {
     long mark = writer.mark();
     boolean resumed = portal.cursor() != null; // then the client has some of its rows
-    executor.retries().holdOutput(plan, writer);
+
     boolean more =
         executor
             .retries()

@@ -2,8 +2,6 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -80,14 +78,5 @@ public final class StatementRetries {
         },
         canUndo,
         undo);
-  }
-
-  /** Keeps the rows of a statement from the client until it ends, if it may have to run again. */
-  public void holdOutput(PlannedStatement plan, MessageWriter writer) {
-    if (!plan.readOnly()
-        && transaction.open().isolation() == IsolationLevel.READ_COMMITTED
-        && plan.plan().locksLate()) {
-      writer.hold();
-    }
   }
 }

@@ -158,6 +158,16 @@ public final class BatchedReads extends SubQueryAccess {
   }
 
   @Override
+  public boolean isReadCommitted() {
+    return data.isReadCommitted();
+  }
+
+  @Override
+  public List<@Nullable KeyValue> followRows(List<Key> keys, Locking locking, boolean searched) {
+    return data.followRows(keys, locking, searched);
+  }
+
+  @Override
   public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
     if (locking.locks() || !values.keySet().containsAll(keys)) {
       return data.getAll(keys, locking);

@@ -1,31 +1,40 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.Portions;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.PhysicalPlan;
-import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.BitSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Locks the rows that pass through it.
+/// Locks the rows that pass through it, and tests those again that have changed.
 public final class LockRowsOperator implements Operator {
   private final Operator input;
-  private final RowLocker locker;
+  private final List<SqlType> types;
+  private final List<TableLocker> tables;
+  private final Retester retester;
 
   public LockRowsOperator(
-      PhysicalPlan.LockRows plan, Operator input, DataAccess data, EvaluationContext context) {
+      PhysicalPlan.LockRows plan,
+      Operator input,
+      Retester retester,
+      DataAccess data,
+      EvaluationContext context) {
     this.input = new Portions(input);
-    this.locker =
-        new RowLocker(plan.index(), new Expressions(plan.keys()), plan.locking(), data, context);
+    this.types = plan.types();
+    this.retester = retester;
+    this.tables = Each.map(plan.locked(), it -> new TableLocker(it, plan.retest(), data, context));
   }
 
   @Override
   public void open() {
+    tables.forEach(TableLocker::open);
     input.open();
   }
 
@@ -37,22 +46,43 @@ public final class LockRowsOperator implements Operator {
   @Override
   public @Nullable Batch next(int wanted) {
     for (Batch batch = input.next(wanted); batch != null; batch = input.next(wanted)) {
-      @Nullable Key[] keys = locker.keys(batch);
-      Set<Key> locked = locker.fetch(keys).keySet();
-      int[] rows =
-          IntStream.range(0, keys.length)
-              .filter(i -> keys[i] == null || locked.contains(keys[i]))
-              .map(batch::row)
-              .toArray();
-      if (rows.length > 0) {
-        return batch.select(rows, rows.length);
+      BitSet changed = new BitSet();
+      Batch locked = batch;
+      for (TableLocker table : tables) {
+        locked = table.lock(locked, changed);
+      }
+      Batch passed = changed.isEmpty() ? locked : retested(locked, changed);
+      if (passed.size() > 0) {
+        return passed;
       }
     }
     return null;
   }
 
+  private Batch retested(Batch batch, BitSet changed) {
+    BatchBuilder passed = new BatchBuilder(types);
+    for (int i = 0; i < batch.size(); i++) {
+      @Nullable Object[] row = new @Nullable Object[types.size()];
+      for (int column = 0; column < row.length; column++) {
+        row[column] = batch.get(i, column);
+      }
+      if (!changed.get(batch.row(i)) || retester.renew(row, newest(batch, i))) {
+        passed.appendDatums(row);
+      }
+    }
+    return passed.take();
+  }
+
+  private List<@Nullable Object[]> newest(Batch batch, int index) {
+    List<@Nullable Object[]> rows = retester.outerRows(batch, index);
+    tables.forEach(it -> it.renew(batch.row(index), rows));
+    return rows;
+  }
+
   @Override
   public void close() {
-    input.close();
+    try (retester) {
+      input.close();
+    }
   }
 }

@@ -4,17 +4,19 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +58,7 @@ public final class PointGetOperator implements Operator {
           Math.min(keys.size(), next + Math.min(plan.locking().locks() ? wanted : ALL, batchRows));
       List<Key> chunk = keys.subList(next, end);
       next = end;
-      Batch batch = fetch(testsBeforeLocking() ? matching(chunk) : chunk);
+      Batch batch = testsBeforeLocking() ? lockMatching(chunk) : fetch(chunk);
       if (batch.size() > 0) {
         return batch;
       }
@@ -66,20 +68,35 @@ public final class PointGetOperator implements Operator {
 
   /// At READ COMMITTED a row that does not match in the snapshot is neither awaited nor locked.
   private boolean testsBeforeLocking() {
-    Expression filter = plan.filter();
-    return plan.locking().locks()
-        && data.isReadCommitted()
-        && filter != null
-        && !ExpressionTree.isVolatile(filter);
+
+    return plan.locking().locks() && data.isReadCommitted() && plan.filter() != null;
   }
 
-  private List<Key> matching(List<Key> chunk) {
+  /// Only a row that has changed is tested again, since the filter may be volatile.
+  private Batch lockMatching(List<Key> chunk) {
+    EntryProgram filter = new EntryProgram(plan.index(), plan.sources(), plan.filter(), List.of());
     List<Key> present = new ArrayList<>(chunk.size());
-    List<byte[]> rows = present(chunk, data.getAll(chunk, Locking.NONE), present);
-    Batch passed =
-        new EntryProgram(plan.index(), plan.sources(), plan.filter(), List.of())
-            .run(present, rows, context);
-    return IntStream.range(0, passed.size()).mapToObj(i -> present.get(passed.row(i))).toList();
+    List<byte[]> seen = present(chunk, data.getAll(chunk, Locking.NONE), present);
+    data.usage().read(plan.index().tableId(), plan.index().indexId(), chunk.size(), seen.size());
+    Batch passed = filter.run(present, seen, context);
+    Map<Key, byte[]> matching = new TreeMap<>();
+    for (int i = 0; i < passed.size(); i++) {
+      matching.put(present.get(passed.row(i)), seen.get(passed.row(i)));
+    }
+    List<Key> locked = new ArrayList<>();
+    List<byte[]> newest = lock(List.copyOf(matching.keySet()), locked);
+    List<Integer> kept =
+        IntStream.range(0, locked.size())
+            .filter(i ->
+                Arrays.equals(newest.get(i), matching.get(locked.get(i)))
+                    || filter.run(List.of(locked.get(i)), List.of(newest.get(i)), context).size()
+                        > 0)
+            .boxed()
+            .toList();
+    Batch rows =
+        new EntryProgram(plan.index(), plan.sources(), null, plan.projections())
+            .run(Each.map(kept, locked::get), Each.map(kept, newest::get), context);
+    return plan.columns().isEmpty() ? rows.withoutColumns() : rows;
   }
 
   private List<byte @Nullable []> read(List<Key> chunk) {

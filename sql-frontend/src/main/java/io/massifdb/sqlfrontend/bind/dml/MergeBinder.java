@@ -8,6 +8,7 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.MergeChoice;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.sqlfrontend.bind.BoundQuery;
@@ -117,8 +118,9 @@ final class MergeBinder {
     int width = values.size();
     values.add(action.read());
     actions.forEach(each -> each.values().forEach(it -> values.add(onlyFor(each.number(), it))));
+    Rows chosen = joined.extend(Map.of(action, choice));
     BoundQuery rows =
-        UpdateBinder.query(joined.extend(Map.of(action, choice)).extend(queried), values);
+        UpdateBinder.query(chosen.over(new MergeChoice(chosen.node())).extend(queried), values);
     String name = binding.stepName("merge");
     List<BoundStatement.Step> steps = new ArrayList<>();
     steps.add(
@@ -255,7 +257,7 @@ final class MergeBinder {
           });
     }
     if (changes.isEmpty()) {
-      // The statement still locks the rows that it matches.
+      // The statement still reads the rows that it matches.
       target.note("select", Access.ANY_COLUMN);
       Rows none = stored.filter(binding.rex().makeLiteral(false));
       changes.add(

@@ -1,0 +1,70 @@
+package io.massifdb.execution.operator.scan;
+
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.ScopedEvaluation;
+import io.massifdb.execution.operator.WithCtesOperator;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.Retest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the second test of rows. Most statements never need it, so its operators are made on
+/// demand.
+public final class Retester implements AutoCloseable {
+  private final Retest plan;
+  private final ScopedEvaluation scope;
+  private final Supplier<WithCtesOperator> maker;
+  private @Nullable WithCtesOperator query;
+
+  /// @param scope in which the operators of `maker` evaluate
+  public Retester(Retest plan, ScopedEvaluation scope, Supplier<WithCtesOperator> maker) {
+    this.plan = plan;
+    this.scope = scope;
+    this.maker = maker;
+  }
+
+  /// The outer rows of a candidate as the snapshot has them.
+  List<@Nullable Object[]> outerRows(Batch batch, int row) {
+    List<@Nullable Object[]> rows = new ArrayList<>();
+    for (Retest.OuterRow outer : plan.outerRows()) {
+      List<Integer> places = outer.places();
+      @Nullable Object[] values = new @Nullable Object[places.size() + 1];
+      for (int i = 0; i < places.size(); i++) {
+        values[i] = places.get(i) < 0 ? null : batch.get(row, places.get(i));
+      }
+      rows.add(values);
+    }
+    return rows;
+  }
+
+  /// Writes the new values into the row; false if it no longer qualifies.
+  boolean renew(@Nullable Object[] row, List<@Nullable Object[]> outerRows) {
+    scope.checkCancelled();
+    for (int i = 0; i < outerRows.size(); i++) {
+      scope.setRow(plan.outerRows().get(i).id(), outerRows.get(i));
+    }
+    if (query == null) {
+      query = maker.get();
+    }
+    try (Operator run = query.body()) {
+      run.open();
+      Batch found = run.next();
+      if (found == null) {
+        return false;
+      }
+      for (int i = 0; i < plan.places().size(); i++) {
+        row[plan.places().get(i)] = found.get(0, i);
+      }
+      return true;
+    }
+  }
+
+  @Override
+  public void close() {
+    if (query != null) {
+      query.close();
+    }
+  }
+}
