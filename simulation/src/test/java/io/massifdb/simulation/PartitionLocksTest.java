@@ -151,4 +151,22 @@ class PartitionLocksTest {
       assertThat(detach.get()).isEqualTo("ok");
     });
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"})
+  void aRowThatMovesIntoALeafGetsTheIndexThatWasBuiltMeanwhile(String level) {
+    play(() -> {
+      s.a.run(BEGIN, "INSERT INTO d VALUES (3, 3)");
+      Supplier<String> index = s.b.start("CREATE INDEX ON d1 (p)");
+      s.c.run(
+          "PREPARE move AS UPDATE d SET k = 2 WHERE k >= $1 AND p = 1",
+          "BEGIN ISOLATION LEVEL " + level);
+      Supplier<String> move = s.c.start("EXECUTE move(11)");
+      s.a.run("INSERT INTO d VALUES (12, 3)", "COMMIT");
+      assertThat(List.of(index.get(), move.get())).containsOnly("ok");
+      s.c.run("COMMIT");
+      assertThat(s.c.rows("CHECK TABLE d1")).isEmpty();
+      assertThat(s.c.rows("TABLE d1")).hasSize(3);
+    });
+  }
 }

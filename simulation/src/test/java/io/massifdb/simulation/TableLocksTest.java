@@ -2,6 +2,7 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -264,6 +265,7 @@ class TableLocksTest {
 
   @Test
   void aRestartDoesNotShortenTheWaitForWhatTheNodeHeld() {
+    ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
     s.play(() -> {
       s.c.run(BEGIN, "INSERT INTO t VALUES (4, 4)");
       SimulatedMachine machine = s.world.cluster().machines().get(2);

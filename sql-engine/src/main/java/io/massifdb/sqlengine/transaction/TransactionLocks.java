@@ -17,6 +17,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.StatementRetryException;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -139,6 +140,20 @@ public final class TransactionLocks {
     }
     int mark = owner.mark();
     CatalogLease lease = acquire(locks, waits);
+    try {
+      return fitsCatalog(locks, lease, mark, waits, mayMove);
+    } catch (StatementRetryException e) {
+      // The statement runs again under the old catalog, and would take a held lock for a checked
+      // one.
+      owner.releaseTo(mark);
+      throw e;
+    }
+  }
+
+  /// Checks the locks since the mark against the newest catalog. False if the transaction has moved
+  /// to that.
+  private boolean fitsCatalog(
+      List<LockRequest> locks, CatalogLease lease, int mark, boolean waits, boolean mayMove) {
     try {
       if (store.needsFences()) {
         fences.repeat(locks, lease, waits);
