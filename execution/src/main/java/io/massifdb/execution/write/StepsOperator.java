@@ -133,7 +133,9 @@ public final class StepsOperator implements MutationOperator {
   /// Runs all but the plain INSERTs that nobody reads.
   private void runCtes() {
     runSources(readByBody);
-    if (changesOldRows(plan.body()) && parts.stream().anyMatch(part -> !part.rows().isSet())) {
+    // A query reads before those parts can wait, or it might see what they have waited for.
+    if ((changesOldRows(plan.body()) || plan.body().isReadOnly())
+        && parts.stream().anyMatch(part -> !part.rows().isSet())) {
       drain(body, plan.body(), earlyResult);
     }
     for (Part part : parts.reversed()) {

@@ -68,7 +68,27 @@ public final class PartitionLookups {
     boolean pays =
         Each.all(append.inputs(), PartitionLookups::seeks)
             && left.rows() * (visited + probe.rows()) * JoinCosts.SEEK < whole;
-    return pays ? new PhysicalPlan.Apply(columns, left.plan(), append, kind, id, condition) : null;
+    return pays
+        ? new PhysicalPlan.Apply(
+            columns, left.plan(), tested(append, condition, left.width(), id), kind, id, null)
+        : null;
+  }
+
+  /// The rows that pass the join's condition beside the left row, which is correlation `id`.
+  private static PhysicalPlan tested(
+      PhysicalPlan rows, @Nullable Expression condition, int leftWidth, int id) {
+    if (condition == null) {
+      return rows;
+    }
+    UnaryOperator<Expression> bound =
+        node ->
+            !(node instanceof Expression.Column column)
+                ? node
+                : column.index() < leftWidth
+                    ? new Expression.Correlation(id, column.index(), column.type())
+                    : new Expression.Column(column.index() - leftWidth, column.type());
+    return new PhysicalPlan.Compute(
+        rows.columns(), rows, ExpressionTree.transform(condition, bound), null);
   }
 
   /// Whether the values of the other side lead to the entries.
