@@ -24,6 +24,8 @@
 /// | decorrelation | makes joins of correlations; the rest runs for each outer row |
 /// | simplification | makes anti joins of outer joins, drops unused joins, merges projections, pushes limits into UNION ALL |
 ///
+/// After the first phase, `locking` lifts row locks above joins and sub-queries.
+///
 /// `enable_decorrelation = off` skips *semi joins* and *decorrelation*. Rules ask for keys, row
 /// counts and selectivities through `RelMetadataQuery`; the handlers are in `metadata`.
 ///

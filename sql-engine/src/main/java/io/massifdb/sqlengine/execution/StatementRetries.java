@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a statement again on a new snapshot, with its locks in hand: at READ COMMITTED, and as the
- * first of its transaction. The actions and AFTER triggers that follow it are statements of their
- * own, and must run outside.
+ * Runs a statement again on a new snapshot, with its locks in hand: as the first of its
+ * transaction, and at READ COMMITTED if the fate of a row is not known. The actions and AFTER
+ * triggers that follow it are statements of their own, and must run outside.
  */
 public final class StatementRetries {
   /**
