@@ -66,7 +66,10 @@ public enum FormatFeature {
 
   /// Lock queues alone guard tables and advisory locks, without the fences and key locks that older
   /// nodes heed.
-  LOCK_QUEUES(9);
+  LOCK_QUEUES(9),
+
+  /// A transaction with many row locks turns them into intents without values.
+  LOCK_INTENTS(10);
 
   private final int version;
 

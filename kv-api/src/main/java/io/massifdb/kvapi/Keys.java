@@ -34,6 +34,11 @@ public final class Keys {
   /** + 4 bytes node id -> the oldest and the newest format version it speaks, 4 bytes each. */
   public static final Key NODE_VERSIONS = Key.of(0x01, 0x22);
 
+  /**
+   * + 4 bytes node id -> 8 bytes: its transactions that began up to then may have lost row locks.
+   */
+  public static final Key LOCK_LOSSES = Key.of(0x01, 0x23);
+
   /** The last range id given out; 8 bytes big-endian. */
   public static final Key LAST_RANGE_ID = Key.of(0x01, 0x30);
 

@@ -13,6 +13,11 @@ public sealed interface Request {
   /** The keys that the request touches; a point for single-key requests. Routing uses its start. */
   KeySpan span();
 
+  /** If not null, the request is refused unless the transaction has held its key's lock since. */
+  default @Nullable Timestamp lockedSince() {
+    return null;
+  }
+
   /** Reads and evaluations that propose nothing. */
   default boolean isReadOnly() {
     return switch (this) {
@@ -29,6 +34,7 @@ public sealed interface Request {
       case Put _,
           ConditionalPut _,
           Delete _,
+          Lock _,
           PointWrite _,
           EndTransaction _,
           PushTransaction _,
@@ -148,11 +154,22 @@ public sealed interface Request {
    * foreign intent sits at or below {@code to}; raises the timestamp cache to {@code to} under the
    * same latch (R5).
    *
-   * @param ofLock also refused unless the transaction has held the row's lock since {@code from}
+   * @param ofLock asks only whether the transaction has held the row's lock since {@code from}
+   * @param patient waits for an intent that cannot be pushed, instead of taking it for a change
    */
-  record Refresh(KeySpan span, Timestamp from, Timestamp to, boolean ofLock) implements Request {
+  record Refresh(KeySpan span, Timestamp from, Timestamp to, boolean ofLock, boolean patient)
+      implements Request {
     public Refresh(KeySpan span, Timestamp from, Timestamp to) {
-      this(span, from, to, false);
+      this(span, from, to, false, false);
+    }
+
+    public Refresh over(KeySpan part) {
+      return new Refresh(part, from, to, ofLock, patient);
+    }
+
+    @Override
+    public @Nullable Timestamp lockedSince() {
+      return ofLock ? from : null;
     }
   }
 
@@ -164,10 +181,15 @@ public sealed interface Request {
    * refuses. {@code fate}: of the committed row, if the value is that of another row.
    */
   record Put(
-      Key key, byte[] value, int sequence, @Nullable Timestamp readAt, @Nullable RowFate fate)
+      Key key,
+      byte[] value,
+      int sequence,
+      @Nullable Timestamp readAt,
+      @Nullable RowFate fate,
+      @Nullable Timestamp lockedSince)
       implements Request {
     public Put(Key key, byte[] value, int sequence, @Nullable Timestamp readAt) {
-      this(key, value, sequence, readAt, null);
+      this(key, value, sequence, readAt, null, null);
     }
 
     @Override
@@ -184,12 +206,26 @@ public sealed interface Request {
     }
   }
 
-  record Delete(Key key, int sequence, @Nullable Timestamp readAt, @Nullable RowFate fate)
+  record Delete(
+      Key key,
+      int sequence,
+      @Nullable Timestamp readAt,
+      @Nullable RowFate fate,
+      @Nullable Timestamp lockedSince)
       implements Request {
     public Delete(Key key, int sequence, @Nullable Timestamp readAt) {
-      this(key, sequence, readAt, null);
+      this(key, sequence, readAt, null, null);
     }
 
+    @Override
+    public KeySpan span() {
+      return KeySpan.of(key);
+    }
+  }
+
+  /** Lays an intent without a value, which keeps writers away. It is refused as a put would be. */
+  record Lock(Key key, @Nullable Timestamp readAt, @Nullable Timestamp lockedSince)
+      implements Request {
     @Override
     public KeySpan span() {
       return KeySpan.of(key);

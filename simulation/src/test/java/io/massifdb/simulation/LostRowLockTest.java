@@ -8,6 +8,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +72,70 @@ class LostRowLockTest {
       holder.query(next);
       fails(holder, "COMMIT", "40001");
     });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "SERIALIZABLE, UPDATE, 1, SELECT 1",
+    "SERIALIZABLE, UPDATE, 1, DELETE FROM parent",
+    "SERIALIZABLE, SHARE, 1, SELECT FROM parent FOR SHARE",
+    "REPEATABLE READ, KEY SHARE, 1, INSERT INTO child VALUES (1)",
+    "READ COMMITTED, KEY SHARE, 1, SELECT 1",
+    "READ COMMITTED, SHARE, 5000, SELECT 1"
+  })
+  void thatHoldsForEveryExplicitLock(String isolation, String mode, int rows, String next) {
+    play((holder, other) -> {
+      holder.query("INSERT INTO parent SELECT generate_series(2, " + rows + ")");
+      holder.query("BEGIN ISOLATION LEVEL " + isolation);
+      holder.query("SELECT FROM parent FOR " + mode);
+      takeLockDuringPause(other);
+      holder.query(next);
+      fails(holder, "COMMIT", "40001");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aLostLockStaysLostUnderTheNextLeaseholder(boolean crash) {
+    play((holder, other) -> {
+      holder.query("BEGIN");
+      holder.query("SELECT FROM parent FOR UPDATE");
+      takeLockDuringPause(other);
+      if (crash) {
+        machine(0).crash();
+      } else {
+        moveLeasesTo(machine(2), _ -> true);
+      }
+      holder.query("SELECT FROM parent FOR UPDATE");
+      fails(holder, "COMMIT", "40001");
+      holder.query("BEGIN; SELECT FROM parent FOR UPDATE; COMMIT");
+    });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SHARE, 60000, false", "SHARE, 5000, true", "UPDATE, 60000, true"})
+  void manyLocksOutlastTheirLeaseholder(String mode, int rows, boolean crash) {
+    play((holder, other) -> {
+      holder.query("INSERT INTO parent SELECT generate_series(2, " + rows + ")");
+      holder.query("BEGIN");
+      holder.query("SELECT count(*) FROM (SELECT FROM parent FOR " + mode + ") locked");
+      if (crash) {
+        machine(0).crash();
+      } else {
+        moveLeasesTo(machine(2), _ -> true);
+      }
+      for (int id : List.of(2, rows)) {
+        fails(other, "SELECT FROM parent WHERE id = " + id + " FOR UPDATE NOWAIT", "55P03");
+      }
+      holder.query("COMMIT");
+      assertThat(other.query("SELECT id FROM parent WHERE id < 3 FOR UPDATE").rows()).hasSize(2);
+    });
+  }
+
+  private void takeLockDuringPause(SimulatedClient other) {
+    machine(1).pause();
+    other.query("SELECT FROM parent WHERE id = 1 FOR UPDATE");
+    machine(1).resume();
   }
 
   private static void fails(SimulatedClient client, String sql, String state) {

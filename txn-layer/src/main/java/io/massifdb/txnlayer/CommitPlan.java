@@ -6,6 +6,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.StagedWrite;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.WriteBuffer.Write;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,8 @@ record CommitPlan(
     return new CommitPlan(anchor, List.of(), List.of(), 0, 0);
   }
 
-  static CommitPlan of(WriteBuffer buffer, Map<Key, RowFate> fates) {
+  static CommitPlan of(
+      WriteBuffer buffer, Map<Key, RowFate> fates, Map<Key, Timestamp> lockedSince) {
     Key anchor = buffer.firstKey();
     if (anchor == null) {
       throw new AssertionError("a commit without writes");
@@ -38,7 +40,7 @@ record CommitPlan(
     long valueBytes = 0;
     for (Write write : buffer.writes()) {
       byte[] value = write.value();
-      Request request = request(write, fates.get(write.key()));
+      Request request = request(write, fates.get(write.key()), lockedSince.get(write.key()));
       if (write.key().equals(anchor)) {
         last = request;
       } else {
@@ -55,14 +57,14 @@ record CommitPlan(
     return new CommitPlan(anchor, requests, staged, keyBytes, valueBytes);
   }
 
-  static Request request(Write write, @Nullable RowFate fate) {
+  static Request request(Write write, @Nullable RowFate fate, @Nullable Timestamp lockedSince) {
     byte[] value = write.value();
     if (value == null) {
-      return new Request.Delete(write.key(), write.sequence(), write.readAt(), fate);
+      return new Request.Delete(write.key(), write.sequence(), write.readAt(), fate, lockedSince);
     }
     return write.onlyIfAbsent()
         ? new Request.ConditionalPut(write.key(), value, write.sequence())
-        : new Request.Put(write.key(), value, write.sequence(), write.readAt(), fate);
+        : new Request.Put(write.key(), value, write.sequence(), write.readAt(), fate, lockedSince);
   }
 
   List<Request> with(CommitForm form) {

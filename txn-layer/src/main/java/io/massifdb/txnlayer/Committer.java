@@ -56,8 +56,8 @@ final class Committer {
     if (state.buffer.isEmpty()) {
       // An UPDATE to what a row is already writes nothing: a lock that was lost must still be
       // found.
-      if (!state.validatedReads().isEmpty()
-          && !refresher.refreshForCommit(state.lastHeader().readTimestamp(), false)) {
+      if ((!state.validatedReads().isEmpty() || !state.held.confirmations().isEmpty())
+          && !refresher.refreshForCommit(state.lastHeader().readTimestamp())) {
         throw conflict();
       }
       if (!state.locked.isEmpty()) {
@@ -67,9 +67,9 @@ final class Committer {
     }
     state.checks.takeTurn();
     Timestamp at = state.snapshot();
-    CommitPlan plan = CommitPlan.of(state.buffer, state.left.fates());
+    CommitPlan plan = CommitPlan.of(state.buffer, state.left.fates(), state.held.toConfirm());
     // Guards of earlier statements at READ COMMITTED; elsewhere all reads are valid at S already.
-    if (!refresher.refreshForCommit(at, false)) {
+    if (!refresher.refreshForCommit(at)) {
       throw conflict();
     }
     Attempt attempt = new Attempt(plan, state.header());
@@ -77,7 +77,7 @@ final class Committer {
     if (attempt.metLooseChange) {
       // Reading again and one phase cost less than intents, a record and their removal.
       Timestamp fresh = state.draw();
-      if (!refresher.refreshForCommit(fresh, false)) {
+      if (!refresher.refreshForCommit(fresh)) {
         throw conflict();
       }
       state.moveSnapshot(fresh);
@@ -225,7 +225,9 @@ final class Committer {
       List<KeySpan> here = new ArrayList<>();
       // Only the gateway can repeat a check, or have a lock confirmed.
       boolean elsewhere =
-          !state.checks.reads().isEmpty() || !state.held.confirmations(false).isEmpty();
+          !state.checks.reads().isEmpty()
+              || !state.held.confirmations().isEmpty()
+              || !state.manyParents.spans.isEmpty();
       for (Key key : refresher.looselyRead()) {
         elsewhere |= !offersLoose || !range.contains(key);
         here.add(KeySpan.of(key));
@@ -394,7 +396,7 @@ final class Committer {
 
     private @Nullable RuntimeException refreshed(Timestamp to) {
       try {
-        return refresher.refreshForCommit(to, true) ? null : conflict();
+        return refresher.refreshForCommit(to) ? null : conflict();
       } catch (RuntimeException e) {
         return e;
       }

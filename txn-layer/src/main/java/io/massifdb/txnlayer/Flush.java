@@ -9,15 +9,23 @@ import io.massifdb.txnlayer.WriteBuffer.Write;
 import io.massifdb.txnlayer.routing.Cancellation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The contents of one write buffer, to be laid as intents. Any thread may run it.
  *
  * @param layers see {@link WriteBuffer#layers}
+ * @param locks of keys that the layers do not have
+ * @param lockedSince see {@link HeldLocks#toConfirm}
  * @param creates the anchor, if this flush creates the transaction's record
  */
-record Flush(TransactionHeader header, List<List<Write>> layers, @Nullable Key creates) {
+record Flush(
+    TransactionHeader header,
+    List<List<Write>> layers,
+    List<Request.Lock> locks,
+    Map<Key, Timestamp> lockedSince,
+    @Nullable Key creates) {
   /** Returns the largest timestamp of the intents. */
   Timestamp run(TransactionState state, Cancellation cancellation) {
     Timestamp highest = Timestamp.ZERO;
@@ -49,9 +57,10 @@ record Flush(TransactionHeader header, List<List<Write>> layers, @Nullable Key c
     Key anchor = oldest ? creates : null;
     List<Request> requests = new ArrayList<>(writes.size() + 1);
     Request last = null;
-    for (Write write : writes) {
-      Request request = request(write, oldest);
-      if (write.key().equals(anchor)) {
+    List<Request> all = new ArrayList<>(oldest ? locks : List.of());
+    writes.forEach(write -> all.add(request(write, oldest)));
+    for (Request request : all) {
+      if (request.span().start().equals(anchor)) {
         last = request;
       } else {
         requests.add(request);
@@ -68,10 +77,10 @@ record Flush(TransactionHeader header, List<List<Write>> layers, @Nullable Key c
   }
 
   /** Above the oldest value of a key lies the transaction's own intent: no condition there. */
-  private static Request request(Write write, boolean oldest) {
+  private Request request(Write write, boolean oldest) {
     byte[] value = write.value();
     if (oldest || value == null) {
-      return CommitPlan.request(write, null);
+      return CommitPlan.request(write, null, lockedSince.get(write.key()));
     }
     return new Request.Put(write.key(), value, write.sequence(), write.readAt());
   }

@@ -50,9 +50,8 @@ public final class GatewayTransactions implements TransactionCoordinator {
   public Transaction begin(IsolationLevel isolation, boolean readOnly) {
     TransactionState state = new TransactionState(gateway, isolation, readOnly);
     state.hasKeyLocks = isActive.test(FormatFeature.KEY_LOCKS);
-    state.confirmsLocks =
-        isolation == IsolationLevel.READ_COMMITTED
-            && isActive.test(FormatFeature.RECLAIMED_ROW_LOCKS);
+    state.confirmsLocks = isActive.test(FormatFeature.RECLAIMED_ROW_LOCKS);
+    state.hasLockIntents = !readOnly && isActive.test(FormatFeature.LOCK_INTENTS);
     state.hasConditionalLocks = isActive.test(FormatFeature.CONDITIONAL_ROW_LOCKS);
     return new BufferedTransaction(state);
   }

@@ -18,6 +18,9 @@ final class Guards {
   private final TransactionState state;
   private final LinkedHashMap<KeySpan, Guard> guards = new LinkedHashMap<>();
 
+  /** The newest of the guards that intents have replaced. */
+  private Timestamp replacedUpTo = Timestamp.ZERO;
+
   private record Guard(Timestamp validAt, long step) {}
 
   Guards(TransactionState state) {
@@ -42,12 +45,35 @@ final class Guards {
   @Nullable Timestamp handToWrite(Key key, @Nullable Timestamp readAt) {
     Guard guard = guards.isEmpty() ? null : guards.get(KeySpan.of(key));
     if (guard == null) {
-      return readAt;
+      // An intent has kept its row unchanged since a read that may be later than the snapshot.
+      return readAt != null
+              && readAt.isBefore(replacedUpTo)
+              && TransactionState.isOfTable(key)
+              && state.writeThrough.mayHaveLaid(key)
+          ? replacedUpTo
+          : readAt;
     }
     if (state.buffer.visible(key, Integer.MAX_VALUE) == null) {
       forget(key, state.lastUndoStep);
     }
     return guard.validAt;
+  }
+
+  @Nullable Timestamp validAt(Key key) {
+    Guard guard = guards.get(KeySpan.of(key));
+    return guard == null ? null : guard.validAt;
+  }
+
+  /** The key gets an intent, which is refused if it has a version above {@code readAt}. */
+  void handToIntent(Key key, @Nullable Timestamp readAt) {
+    Timestamp validAt = validAt(key);
+    if (readAt == null || (validAt != null && validAt.isBefore(readAt))) {
+      return;
+    }
+    guards.remove(KeySpan.of(key));
+    if (state.isolation == IsolationLevel.READ_COMMITTED) {
+      replacedUpTo = Timestamp.max(replacedUpTo, readAt);
+    }
   }
 
   /** Forgets the key's guard if it came after the step. */

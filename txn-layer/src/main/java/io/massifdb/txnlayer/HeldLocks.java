@@ -8,6 +8,9 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +25,19 @@ import org.jspecify.annotations.Nullable;
  * thread, except {@link #addTo} and {@link #isOnlyLocked}.
  */
 final class HeldLocks {
-  /** So many locks of a transaction are reclaimed in a range, and confirmed at its commit. */
-  private static final int RECLAIMED_MAX = 4_000;
+  /** From so many locks on, intents replace them. */
+  private static final int IN_MEMORY_MAX = 25_000;
 
   private final TransactionState state;
   private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
 
   /** A request that failed may have locked any row of its span. */
   private final List<Asked> asked = new ArrayList<>();
+
+  /** The keys whose intents are on their way. */
+  private final Set<Key> replaced = new HashSet<>();
+
+  private int grantsSinceSurplus;
 
   /** From this step on, the lists are incomplete. */
   private long fullSince = Long.MAX_VALUE;
@@ -66,6 +74,7 @@ final class HeldLocks {
       if (granted.isEmpty()) {
         state.gateway.registry().registerLocks(state.id(), this);
       }
+      grantsSinceSurplus++;
       Grant weaker = granted.get(key);
       granted.put(
           key,
@@ -109,8 +118,9 @@ final class HeldLocks {
   }
 
   void addTo(List<ReclaimedLock> locks, TransactionId id, KeySpan span) {
-    granted.subMap(span.start(), span.end()).entrySet().stream()
-        .limit(RECLAIMED_MAX)
+    granted
+        .subMap(span.start(), span.end())
+        .entrySet()
         .forEach(it ->
             locks.add(
                 new ReclaimedLock(
@@ -122,25 +132,100 @@ final class HeldLocks {
   }
 
   /**
-   * Asks whether the locks have lasted that were not merely taken to write their rows. At READ
-   * COMMITTED they may protect later reads of other rows, which nothing validates.
-   *
-   * @param ofWritten also those of rows that a later statement wrote; an intent may replace them
+   * The locks that must last until the commit, and since when they are held: those that were not
+   * merely taken to write their rows. They may protect anything, which nothing else validates.
    */
-  List<Request> confirmations(boolean ofWritten) {
-    if (!state.confirmsLocks || granted.size() > RECLAIMED_MAX) {
-      return List.of();
-    }
-    List<Request> requests = new ArrayList<>();
+  Map<Key, Timestamp> toConfirm() {
+    Map<Key, Timestamp> locks = new LinkedHashMap<>();
     granted.forEach((key, grant) -> {
-      if (grant.strength != LockStrength.KEY_SHARED
-          && state.guards.has(key)
-          && !state.writeThrough.mayHaveLaid(key)
-          && (ofWritten || state.buffer.visible(key, Integer.MAX_VALUE) == null)) {
-        requests.add(new Request.Refresh(KeySpan.of(key), grant.since, grant.since, true));
+      if (mustLast(key, grant)) {
+        locks.put(key, grant.since);
       }
     });
+    return locks;
+  }
+
+  private boolean mustLast(Key key, Grant grant) {
+    return state.confirmsLocks
+        && (grant.explicit
+            || (grant.strength != LockStrength.KEY_SHARED && isGuardedAtPresent(key)));
+  }
+
+  private boolean isGuardedAtPresent(Key key) {
+    return state.isolation == IsolationLevel.READ_COMMITTED && state.guards.has(key);
+  }
+
+  /** Asks whether the locks of unwritten rows have lasted. A write asks for itself. */
+  List<Request> confirmations() {
+    List<Request> requests = new ArrayList<>();
+    toConfirm()
+        .forEach((key, since) -> {
+          if (!isBuffered(key)) {
+            requests.add(
+                new Request.Refresh(KeySpan.of(key), since, since, /* ofLock= */ true, false));
+          }
+        });
     return requests;
+  }
+
+  private boolean isBuffered(Key key) {
+    return state.buffer.visible(key, Integer.MAX_VALUE) != null;
+  }
+
+  boolean areMany() {
+    return grantsSinceSurplus >= IN_MEMORY_MAX && granted.size() >= IN_MEMORY_MAX;
+  }
+
+  /**
+   * The locks that intents should replace. An intent cannot be shared. The higher levels leave the
+   * rows of a large write to its validation, which costs half the commands.
+   */
+  List<Request.Lock> surplus() {
+    grantsSinceSurplus = 0;
+    List<Request.Lock> locks = new ArrayList<>();
+    granted.forEach((key, grant) -> {
+      if (grant.strength.isExclusive()
+          && (grant.explicit || isGuardedAtPresent(key))
+          && !isBuffered(key)) {
+        locks.add(
+            new Request.Lock(key, state.guards.validAt(key), grant.explicit ? grant.since : null));
+      }
+    });
+    return locks;
+  }
+
+  /**
+   * Forgets the locks and guards of keys that get intents. Returns what the writes must confirm.
+   */
+  Map<Key, Timestamp> handToIntents(List<WriteBuffer.Write> writes, List<Request.Lock> locks) {
+    Map<Key, Timestamp> lockedSince = new HashMap<>();
+    for (WriteBuffer.Write write : writes) {
+      Grant grant = granted.get(write.key());
+      if (grant != null) {
+        if (mustLast(write.key(), grant)) {
+          lockedSince.put(write.key(), grant.since);
+        }
+        handToIntent(write.key(), write.readAt());
+      }
+    }
+    locks.forEach(lock -> handToIntent(lock.key(), lock.readAt()));
+    return lockedSince;
+  }
+
+  private void handToIntent(Key key, @Nullable Timestamp readAt) {
+    state.guards.handToIntent(key, readAt);
+    replaced.add(key);
+  }
+
+  /** The intents are in place. Until now a new leaseholder had to be told of their locks. */
+  void intentsAreLaid() {
+    if (!replaced.isEmpty()) {
+      replaced.forEach(granted::remove);
+      replaced.forEach(changed::remove);
+      changedInOrder.removeIf(replaced::contains);
+      asked.removeIf(it -> it.span.isPoint() && replaced.contains(it.span.start()));
+      replaced.clear();
+    }
   }
 
   /** Returns to the locks that were held at the step. */

@@ -165,6 +165,9 @@ final class PointReads {
   /** Takes the values that the gateway has; returns the places of the keys to ask for. */
   private List<Integer> fillKnown(
       List<Key> keys, byte[] @Nullable [] values, int position, Spec spec) {
+    if (spec.lock().isExclusive() && !spec.check()) {
+      state.writeThrough.limitLocks();
+    }
     List<Integer> open = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
       WriteBuffer.Write own = state.buffer.visible(keys.get(i), position);
@@ -453,6 +456,7 @@ final class PointReads {
   }
 
   private List<RoutedAnswer> ask(List<Request> requests, int position, Spec spec) {
+
     List<RoutedAnswer> fetched = state.ahead.answer(requests, position);
     if (fetched != null) {
       return gets.noted(fetched);

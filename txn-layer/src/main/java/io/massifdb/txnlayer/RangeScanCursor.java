@@ -190,6 +190,9 @@ final class RangeScanCursor implements ScanCursor {
   /** Null: try the same rest again. */
   private @Nullable ScanChunk page(KeySpans todo) {
     state.failIfCancelled();
+    if (spec.lock().isExclusive()) {
+      state.writeThrough.limitLocks();
+    }
     ScanChunk first = mayBegin() ? beginWith(todo) : null;
     if (first != null) {
       return first;

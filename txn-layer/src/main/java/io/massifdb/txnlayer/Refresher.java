@@ -13,6 +13,7 @@ import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,18 +53,48 @@ final class Refresher {
    * As {@link #refresh}, for a commit: rows whose write validates them are left out. Their intents
    * are (or will be, in the same round) refused if a newer version exists.
    */
-  boolean refreshForCommit(Timestamp to, boolean intentsAreLaid) {
-    List<Request> checked = new ArrayList<>();
-    for (ReadSpan read : state.checks.reads()) {
-      if (read.validAt().isBefore(to)) {
-        checked.add(new Request.Refresh(read.span(), read.validAt(), to));
-      }
-    }
-    if (!checked.isEmpty() && !send(checked, to, null, new TreeMap<>())) {
+  boolean refreshForCommit(Timestamp to) {
+    if (!areUnchanged(state.checks.reads(), to)) {
       state.checks.repeatAt(to);
     }
+    ManyParents parents = state.manyParents;
+    // A parent may be the transaction's own, or one that it has deleted since.
+    if (!areUnchanged(parents.spans.all(), to)
+        && !parents.allPages(
+            keys -> missing(missing(keys, to, 0), to, Integer.MAX_VALUE).isEmpty())) {
+      return false;
+    }
+    parents.spans.allValidAt(to);
     return refresh(
-        to, true, state.held.confirmations(!intentsAreLaid), null, List.of(), new TreeMap<>());
+        to,
+        true,
+        state.held.confirmations(),
+        isPatient() ? state.cancellation : null,
+        List.of(),
+        new TreeMap<>());
+  }
+
+  /** Clients at this level do not retry, so only a change counts as one. */
+  private boolean isPatient() {
+    return state.isolation == IsolationLevel.READ_COMMITTED;
+  }
+
+  private boolean areUnchanged(List<ReadSpan> reads, Timestamp to) {
+    List<Request> requests = new ArrayList<>();
+    for (ReadSpan read : reads) {
+      if (read.validAt().isBefore(to)) {
+        requests.add(new Request.Refresh(read.span(), read.validAt(), to));
+      }
+    }
+    return requests.isEmpty() || send(requests, to, 0, null, new TreeMap<>());
+  }
+
+  private List<Key> missing(List<Key> keys, Timestamp at, int position) {
+    Map<Key, byte @Nullable []> rows = new HashMap<>();
+    List<Request> gets = keys.stream().<Request>map(Request.Get::new).toList();
+    return !keys.isEmpty() && send(gets, at, position, state.cancellation, rows)
+        ? keys.stream().filter(key -> rows.get(key) == null).toList()
+        : keys;
   }
 
   private boolean refresh(
@@ -76,7 +107,8 @@ final class Refresher {
     List<Request> requests = new ArrayList<>(confirmations);
     for (ReadSpan read : state.validatedReads()) {
       if (read.validAt().isBefore(to) && !(writesValidate && isValidatedByWrite(read))) {
-        requests.add(new Request.Refresh(read.span(), read.validAt(), to));
+        requests.add(
+            new Request.Refresh(read.span(), read.validAt(), to, /* ofLock= */ false, isPatient()));
       }
     }
     List<PartialReads.Read> parts = new ArrayList<>();
@@ -97,7 +129,7 @@ final class Refresher {
       again.addAll(parents);
       parts.forEach(read -> again.add(read.key()));
       again.forEach(key -> requests.add(new Request.Get(key)));
-      if (!send(requests, to, cancellation, rows)) {
+      if (!send(requests, to, 0, cancellation, rows)) {
         return false;
       }
       if (!areStillPresent(parents, rows) || !areAlike(parts, rows)) {
@@ -150,22 +182,25 @@ final class Refresher {
   private boolean send(
       List<Request> requests,
       Timestamp at,
+      int position,
       @Nullable Cancellation cancellation,
       Map<Key, byte @Nullable []> rows) {
     Gateway gateway = state.gateway;
     Duration budget = gateway.limits().requestBudget();
     state.writeThrough.awaitFlush();
     TransactionHeader header =
-        new TransactionHeader(state.id(), state.anchor(), gateway.self(), at, 0);
+        new TransactionHeader(state.id(), state.anchor(), gateway.self(), at, position);
     List<Request> rest = new ArrayList<>();
-    for (RoutedAnswer routed :
-        gateway.sender().sendAcross(header, requests, budget, cancellation)) {
+    List<RoutedAnswer> answers =
+        isPatient()
+            ? state.sendPatiently(header, requests, cancellation)
+            : gateway.sender().sendAcross(header, requests, budget, cancellation);
+    for (RoutedAnswer routed : answers) {
       if (routed.answer() instanceof Answer.Value row) {
         rows.put(routed.request().span().start(), row.value());
       } else if (routed.answer() instanceof Answer.Partial(Key resume)
           && routed.request() instanceof Request.Refresh refresh) {
-        rest.add(
-            new Request.Refresh(new KeySpan(resume, refresh.span().end()), refresh.from(), at));
+        rest.add(refresh.over(new KeySpan(resume, refresh.span().end())));
       } else if (!isValid(routed.answer())) {
         return false;
       }
@@ -174,7 +209,7 @@ final class Refresher {
         || isValid(new SpanSweep(gateway.sender(), header, budget, cancellation).run(rest));
   }
 
-  private static boolean isValid(Answer answer) {
+  private boolean isValid(Answer answer) {
     if (answer instanceof Answer.Done) {
       return true;
     }
@@ -185,7 +220,13 @@ final class Refresher {
       throw new AssertionError("a refresh was answered " + answer);
     }
     return switch (refused.reason()) {
-      case CONFLICT, NEWER_VERSION, TOO_OLD, LOCK_TIMEOUT, LOCK_NOT_AVAILABLE -> false;
+      case CONFLICT, NEWER_VERSION, LOCK_NOT_AVAILABLE -> false;
+      case TOO_OLD, LOCK_TIMEOUT -> {
+        if (isPatient()) {
+          throw Refusals.exception(refused);
+        }
+        yield false;
+      }
       case DEADLOCK, ABORTED, DESCRIPTOR_EXPIRED, DEADLINE, CANCELLED, TOO_LARGE, INVALID ->
           throw Refusals.exception(refused);
     };

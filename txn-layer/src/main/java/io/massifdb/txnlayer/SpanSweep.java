@@ -111,7 +111,7 @@ final class SpanSweep {
   private static Request from(Request request, Key resume) {
     KeySpan span = new KeySpan(resume, request.span().end());
     if (request instanceof Request.Refresh refresh) {
-      return new Request.Refresh(span, refresh.from(), refresh.to());
+      return refresh.over(span);
     }
     if (request instanceof Request.TrimIntents trim) {
       return new Request.TrimIntents(span, trim.above(), trim.upTo());

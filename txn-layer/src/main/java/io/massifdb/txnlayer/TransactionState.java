@@ -58,6 +58,7 @@ final class TransactionState {
   final ReadSpans reads;
   final Guards guards = new Guards(this);
   final RepeatableChecks checks;
+  final ManyParents manyParents;
   final HeldLocks held = new HeldLocks(this);
   final LeftKeys left = new LeftKeys(this);
 
@@ -146,6 +147,9 @@ final class TransactionState {
   /** Whether the commit asks if its locks have lasted; see {@link HeldLocks#confirmations}. */
   boolean confirmsLocks;
 
+  /** Whether all nodes know {@link Request.Lock}. */
+  boolean hasLockIntents;
+
   /** Whether the commit validates the reads that are no guards. */
   boolean validatesPlainReads;
 
@@ -174,6 +178,7 @@ final class TransactionState {
     this.validatesPlainReads = isolation == IsolationLevel.SERIALIZABLE;
     this.reads = new ReadSpans(gateway.limits().readSpansMax());
     this.checks = new RepeatableChecks(this);
+    this.manyParents = new ManyParents(gateway.limits().readSpansMax());
   }
 
   /** A fixed snapshot in the past (AS OF SYSTEM TIME, or imported), with a fresh identity. */
@@ -464,7 +469,11 @@ final class TransactionState {
     if (readOnly
         || present.size() >= parentsMax(gateway.limits().readSpansMax())
         || writeThrough.mayHaveLaid(key)) {
-      noteRead(KeySpan.of(key), true);
+      boolean listed =
+          isolation == IsolationLevel.READ_COMMITTED
+              && !readOnly
+              && manyParents.add(key, snapshot());
+      noteRead(KeySpan.of(key), !listed);
       return;
     }
     hasRead = true;

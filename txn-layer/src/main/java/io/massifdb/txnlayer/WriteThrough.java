@@ -12,6 +12,7 @@ import io.massifdb.txnlayer.routing.Cancellation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -87,12 +88,28 @@ final class WriteThrough {
 
   /** Waits for the flush before, then empties the buffer into a new one. */
   void startFlush() {
+    startFlush(List.of());
+  }
+
+  /** Before a read that locks: turns the transaction's locks into intents if they are many. */
+  void limitLocks() {
+    if (state.hasLockIntents && state.held.areMany()) {
+      awaitFlush();
+      List<Request.Lock> locks = state.held.surplus();
+      if (!locks.isEmpty()) {
+        startFlush(locks);
+      }
+    }
+  }
+
+  /** The locks are in key order. */
+  private void startFlush(List<Request.Lock> locks) {
     failIfDoomed();
     awaitFlush();
-    if (state.buffer.isEmpty()) {
+    if (state.buffer.isEmpty() && locks.isEmpty()) {
       return;
     }
-    Flush flush = takeBuffer();
+    Flush flush = takeBuffer(locks);
     Running started = new Running(new CompletableFuture<>(), new Cancellation());
     running = started;
     state
@@ -109,21 +126,28 @@ final class WriteThrough {
             }));
   }
 
-  private Flush takeBuffer() {
+  private Flush takeBuffer(List<Request.Lock> locks) {
     TransactionHeader header = state.header(); // first: without a begin nothing can be abandoned
-    Key creates = anchor == null ? header.anchor() : null;
+    Key creates =
+        anchor != null ? null : state.buffer.isEmpty() ? locks.getFirst().key() : header.anchor();
     if (creates != null) {
       anchor = creates;
       // Others meet the first intents long before the flush ends.
       heartbeat = new Heartbeat(state.gateway, creates, header.id());
+      header = state.header();
     }
     NavigableSet<Integer> positions = state.positions();
-    List<List<Write>> layers = state.buffer.layers(positions);
-    written.add(
-        layers.getFirst(), state.buffer.firstSequence() - 1, state.buffer.position(), positions);
+    List<List<Write>> layers = List.of(List.of());
+    if (!state.buffer.isEmpty()) {
+      layers = state.buffer.layers(positions);
+      written.add(
+          layers.getFirst(), state.buffer.firstSequence() - 1, state.buffer.position(), positions);
+    }
+    written.addLocks(locks.stream().map(Request.Lock::key).toList());
+    Map<Key, Timestamp> lockedSince = state.held.handToIntents(layers.getFirst(), locks);
     state.buffer.forgetSent();
     List<Integer> live = positions.size() > LIVE_SEQUENCES_MAX ? List.of() : List.copyOf(positions);
-    return new Flush(header.withLiveSequences(live), layers, creates);
+    return new Flush(header.withLiveSequences(live), layers, locks, lockedSince, creates);
   }
 
   /** Returns when all writes that left the buffer are in place. */
@@ -141,6 +165,7 @@ final class WriteThrough {
     if (!flush.done.isCompletedExceptionally()) {
       highest = Timestamp.max(highest, flush.done.resultNow());
       running = null;
+      state.held.intentsAreLaid();
       doom = null;
       return;
     }

@@ -41,11 +41,7 @@ final class WrittenSpans {
    * @param positions where the transaction may still roll back to
    */
   void add(List<Write> writes, int above, int upTo, NavigableSet<Integer> positions) {
-    ReadSpans flushed = new ReadSpans(SPANS_MAX);
-    for (int from = 0; from < writes.size(); from += KEYS_PER_SPAN) {
-      int to = Math.min(from + KEYS_PER_SPAN, writes.size()) - 1;
-      flushed.add(new KeySpan(writes.get(from).key(), writes.get(to).key().next()), Timestamp.ZERO);
-    }
+    ReadSpans flushed = covering(writes.stream().map(Write::key).toList());
     addAll(flushed, all);
     generations.add(new Generation(above, upTo, flushed));
     for (int i = generations.size() - 2; i >= 0; i--) {
@@ -57,6 +53,20 @@ final class WrittenSpans {
     if (generations.size() > GENERATIONS_MAX) {
       merge(0);
     }
+  }
+
+  /** Adds intents without values, which no rollback to a savepoint takes back. */
+  void addLocks(List<Key> ascending) {
+    addAll(covering(ascending), all);
+  }
+
+  private static ReadSpans covering(List<Key> keys) {
+    ReadSpans spans = new ReadSpans(SPANS_MAX);
+    for (int from = 0; from < keys.size(); from += KEYS_PER_SPAN) {
+      int to = Math.min(from + KEYS_PER_SPAN, keys.size()) - 1;
+      spans.add(new KeySpan(keys.get(from), keys.get(to).next()), Timestamp.ZERO);
+    }
+    return spans;
   }
 
   private void merge(int older) {

@@ -166,6 +166,7 @@ final class ModelEvaluator {
       case Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
+          Request.Lock _,
           Request.PointWrite _,
           Request.EndTransaction _,
           Request.Split _,

@@ -32,15 +32,17 @@ final class RequestCodec {
                   .setSpan(PartsCodec.span(refresh.span()))
                   .setFrom(refresh.from().value())
                   .setTo(refresh.to().value())
-                  .setOfLock(refresh.ofLock()));
-      case Request.Put put -> builder.setPut(put(put));
+                  .setOfLock(refresh.ofLock())
+                  .setPatient(refresh.patient()));
+      case Request.Put put -> builder.setPut(WriteCodec.put(put));
+      case Request.Lock lock -> builder.setLock(WriteCodec.lock(lock));
       case Request.ConditionalPut put ->
           builder.setConditionalPut(
               KvProto.ConditionalPut.newBuilder()
                   .setKey(PartsCodec.bytes(put.key()))
                   .setValue(PartsCodec.bytes(put.value()))
                   .setSequence(put.sequence()));
-      case Request.Delete delete -> builder.setDelete(delete(delete));
+      case Request.Delete delete -> builder.setDelete(WriteCodec.delete(delete));
       case Request.PointWrite write ->
           builder.setPointWrite(
               KvProto.PointWrite.newBuilder()
@@ -132,30 +134,17 @@ final class RequestCodec {
             PartsCodec.span(refresh.getSpan()),
             new Timestamp(refresh.getFrom()),
             new Timestamp(refresh.getTo()),
-            refresh.getOfLock());
+            refresh.getOfLock(),
+            refresh.getPatient());
       }
-      case PUT -> {
-        KvProto.Put put = request.getPut();
-        yield new Request.Put(
-            PartsCodec.key(put.getKey()),
-            put.getValue().toByteArray(),
-            put.getSequence(),
-            put.hasReadAt() ? new Timestamp(put.getReadAt()) : null,
-            put.hasFate() ? RowFateCodec.fate(put.getFate()) : null);
-      }
+      case PUT -> WriteCodec.put(request.getPut());
+      case LOCK -> WriteCodec.lock(request.getLock());
       case CONDITIONAL_PUT -> {
         KvProto.ConditionalPut put = request.getConditionalPut();
         yield new Request.ConditionalPut(
             PartsCodec.key(put.getKey()), put.getValue().toByteArray(), put.getSequence());
       }
-      case DELETE -> {
-        KvProto.Delete delete = request.getDelete();
-        yield new Request.Delete(
-            PartsCodec.key(delete.getKey()),
-            delete.getSequence(),
-            delete.hasReadAt() ? new Timestamp(delete.getReadAt()) : null,
-            delete.hasFate() ? RowFateCodec.fate(delete.getFate()) : null);
-      }
+      case DELETE -> WriteCodec.delete(request.getDelete());
       case POINT_WRITE -> {
         KvProto.PointWrite write = request.getPointWrite();
         yield new Request.PointWrite(
@@ -327,37 +316,6 @@ final class RequestCodec {
         PartsCodec.pairs(scan.getOverlayList()),
         scan.hasRowKeys() ? scan.getRowKeys().toByteArray() : null,
         scan.getFollowsRows());
-  }
-
-  private static KvProto.Put put(Request.Put put) {
-    KvProto.Put.Builder builder =
-        KvProto.Put.newBuilder()
-            .setKey(PartsCodec.bytes(put.key()))
-            .setValue(PartsCodec.bytes(put.value()))
-            .setSequence(put.sequence());
-    if (put.fate() != null) {
-      builder.setFate(RowFateCodec.fate(put.fate()));
-    }
-    Timestamp readAt = put.readAt();
-    if (readAt != null) {
-      builder.setReadAt(readAt.value());
-    }
-    return builder.build();
-  }
-
-  private static KvProto.Delete delete(Request.Delete delete) {
-    KvProto.Delete.Builder builder =
-        KvProto.Delete.newBuilder()
-            .setKey(PartsCodec.bytes(delete.key()))
-            .setSequence(delete.sequence());
-    if (delete.fate() != null) {
-      builder.setFate(RowFateCodec.fate(delete.fate()));
-    }
-    Timestamp readAt = delete.readAt();
-    if (readAt != null) {
-      builder.setReadAt(readAt.value());
-    }
-    return builder.build();
   }
 
   private static KvProto.ResolveIntent resolve(Request.ResolveIntent resolve) {

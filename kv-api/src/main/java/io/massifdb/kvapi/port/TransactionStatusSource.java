@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.ReclaimedLock;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.List;
 
@@ -26,8 +27,26 @@ public interface TransactionStatusSource {
     return List.of();
   }
 
-  /** The row locks in the span, of all gateways that answer soon, latest first. */
-  default List<ReclaimedLock> locksIn(KeySpan span) {
+  /**
+   * The row locks in the span, of all gateways that answer soon, latest first. The others are noted
+   * as by {@link #noteLoss}, up to {@code now}.
+   */
+  default List<ReclaimedLock> locksIn(KeySpan span, Timestamp now) {
     return List.of();
+  }
+
+  /**
+   * Records for good that a transaction which may be alive is about to lose row locks.
+   *
+   * @throws TimestampUnavailableException if the system range does not answer
+   */
+  default void noteLoss(NodeId gateway, TransactionId transaction) {}
+
+  /** This node takes over keys whose losses another may have recorded. Does not block. */
+  default void inheritLosses() {}
+
+  /** Throws as {@link #noteLoss} does. */
+  default boolean mayHaveLostLocks(NodeId gateway, TransactionId transaction) {
+    return false;
   }
 }

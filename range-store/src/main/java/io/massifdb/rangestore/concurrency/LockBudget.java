@@ -22,7 +22,10 @@ public final class LockBudget {
 
   /** May a transaction that holds this many locks in a range have another one? */
   boolean allowsMore(int ownLocks) {
-    return ownLocks < limits.pageIntents() || held.get() < limits.storeLocks();
+    // One that has used up the limit leaves room for those that turn their locks into intents.
+    int limit = limits.storeLocks();
+    return ownLocks < limits.pageIntents()
+        || held.get() < (ownLocks < limit / 2 ? 2L * limit : limit);
   }
 
   boolean areMany(int ownLocks) {

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * @param floor puts at or below this sequence come too late: they were rolled back (F30)
- * @param values none: all were rolled back; what remains keeps others away, like a lock
+ * @param values none: it was laid as a lock, or all were rolled back; what remains keeps others
+ *     away, like a lock
  */
 public record Intent(
     TransactionId transaction,

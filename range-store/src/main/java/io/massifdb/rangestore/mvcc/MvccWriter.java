@@ -88,7 +88,10 @@ public final class MvccWriter {
       @Nullable Timestamp committedAt,
       Supplier<@Nullable Version> beneath) {
     foundIntent(key, intent);
-    if (committedAt != null && !intent.timestamp().isAfter(committedAt)) {
+    // The version at the anchor is the trace of the commit (R9).
+    boolean onlyLocks =
+        intent.values().isEmpty() && intent.floor() == 0 && !key.equals(intent.anchor());
+    if (committedAt != null && !onlyLocks && !intent.timestamp().isAfter(committedAt)) {
       Intent.Provisional newest = intent.newest();
       Version repeated = newest == null ? beneath.get() : null;
       byte[] value = newest != null ? newest.value() : repeated == null ? null : repeated.value();

@@ -80,6 +80,7 @@ final class BatchCheck {
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
+          Request.Lock _,
           Request.PointWrite _,
           Request.EndTransaction _,
           Request.TrimIntents _,

@@ -59,6 +59,11 @@ final class BatchExecution {
   /** The batch has stood behind speculative locks, and passes them from now on. */
   private boolean gaveWay;
 
+  private boolean confirmsLocks;
+
+  /** Looked up before the latches are taken, since it may take a request. */
+  private boolean mayHaveLostLocks;
+
   private long lockNanos;
   private long consensusNanos;
   private long oracleNanos;
@@ -84,6 +89,7 @@ final class BatchExecution {
     this.deadline = deadline;
     writtenKeys = new ArrayList<>();
     for (Request request : batch.requests()) {
+      confirmsLocks |= request.lockedSince() != null;
       if (WriteEvaluation.isWrite(request)) {
         writtenKeys.add(request.span().start());
       }
@@ -236,6 +242,9 @@ final class BatchExecution {
     if (tenure == null) {
       return new Round.Finished(replica.notLeaseholder());
     }
+    mayHaveLostLocks =
+        confirmsLocks
+            && replica.services().statuses().mayHaveLostLocks(header().gateway(), header().id());
     Guard guard = replica.concurrency().acquire(LatchSpans.of(batch), deadline.remaining());
     if (guard == null) {
       return new Round.Finished(
@@ -288,10 +297,7 @@ final class BatchExecution {
     if (!replica.tenures().holds(tenure)) {
       return new Round.Again(false);
     }
-    if (hasLostLock()) {
-      return new Round.Finished(
-          all(new Answer.Refused(Answer.Reason.CONFLICT, "a row lock was lost")));
-    }
+
     Round way = speculatedOn();
     if (way != null) {
       return way;
@@ -364,19 +370,6 @@ final class BatchExecution {
     }
   }
 
-  private boolean hasLostLock() {
-    for (Request request : batch.requests()) {
-      if (request instanceof Request.Refresh refresh
-          && refresh.ofLock()
-          && !replica
-              .concurrency()
-              .isHeldSince(header().id(), refresh.span().start(), refresh.from())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   private @Nullable Round speculatedOn() {
     if (batch.transaction() == null || gaveWay) {
       return null;
@@ -438,6 +431,8 @@ final class BatchExecution {
         replica::state,
         fresh,
         (key, strength) -> header != null && isSurelyLocked(key, strength),
+        (key, since) ->
+            !mayHaveLostLocks && replica.concurrency().isHeldSince(header().id(), key, since),
         new Turn.LongRead() {
           @Override
           public Engine.Snapshot snapshot() {
@@ -587,6 +582,7 @@ final class BatchExecution {
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
+          Request.Lock _,
           Request.PointWrite _,
           Request.PushTransaction _,
           Request.QueryIntent _,

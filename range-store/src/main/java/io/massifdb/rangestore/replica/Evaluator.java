@@ -195,6 +195,7 @@ final class Evaluator {
       case Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
+          Request.Lock _,
           Request.PointWrite _,
           Request.EndTransaction _,
           Request.Split _,

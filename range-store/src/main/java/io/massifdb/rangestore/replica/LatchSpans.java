@@ -42,6 +42,7 @@ final class LatchSpans {
       case Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
+          Request.Lock _,
           Request.PointWrite _,
           Request.ResolveIntent _,
           Request.TrimIntents _,

@@ -40,7 +40,7 @@ record LeftLocks(long term, List<HeldLock> locks) {
           LockStrength.NO_KEY_EXCLUSIVE);
 
   private static final int FORMAT = 1;
-  private static final int BYTES_MAX = 1 << 20;
+  private static final int BYTES_MAX = 16 << 20;
 
   void writeTo(MvccWriter writer, RangeId range) {
     ByteSink sink = new ByteSink(64).u8(FORMAT).i64(term);

@@ -175,6 +175,7 @@ final class MergeExecution {
         return historyIsKept();
       }
       cover(tenure, other.span(), mark);
+      replica.services().statuses().inheritLosses();
       List<HeldLock> locks = LeftLocks.read(replica.services().engine(), right.id()).locks();
       proposal =
           propose(

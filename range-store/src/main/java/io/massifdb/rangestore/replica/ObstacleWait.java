@@ -153,13 +153,12 @@ final class ObstacleWait {
           return true;
         }
       } else if (blocker.gateway() == null
-          || !isLockLost(
+          || !takesLocks(
+              blocker.gateway(),
               blocker.transaction(),
               services.statuses().standing(blocker.gateway(), blocker.transaction()),
               services.clock().monotonicNanos())) {
         return true;
-      } else {
-        concurrency.release(blocker.transaction(), KeySpan.ALL);
       }
     }
     return concurrency.firstBlocked(header.id(), List.of(obstacle.key()), obstacle.strength())
@@ -340,10 +339,23 @@ final class ObstacleWait {
               ? CoordinatorStanding.UNREACHABLE
               : services.statuses().standing(gateway, blocker.transaction());
       standings.put(blocker.transaction(), standing);
-      if (intent == null && isLockLost(blocker.transaction(), standing, now)) {
-        concurrency.release(blocker.transaction(), KeySpan.ALL);
+      if (intent == null) {
+        var _ = takesLocks(gateway, blocker.transaction(), standing, now);
       }
     }
+  }
+
+  /** Drops the holder's locks in the range if it has lost them. */
+  private boolean takesLocks(
+      NodeId gateway, TransactionId holder, CoordinatorStanding standing, long now) {
+    if (!isLockLost(holder, standing, now)) {
+      return false;
+    }
+    if (standing != CoordinatorStanding.ENDED && obstacle.key().compareTo(Keys.TABLES_START) >= 0) {
+      services.statuses().noteLoss(gateway, holder);
+    }
+    concurrency.release(holder, KeySpan.ALL);
+    return true;
   }
 
   /**

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -323,12 +324,19 @@ final class ReadEvaluation {
 
   /** Validates one page of the span. */
   @Nullable Answer refresh(Turn turn, Request.Refresh refresh) {
+    if (refresh.ofLock()) {
+      return Objects.requireNonNullElse(turn.refuseLostLock(refresh), new Answer.Done());
+    }
     KeySpan span = refresh.span();
     KeySpan page = turn.page.spendOnRefresh(turn.reader, span);
     if (page == null) {
       return new Answer.Partial(span.start());
     }
     Answer refused = validate(turn, page, refresh.from(), refresh.to());
+    Turn.Conflict met = turn.conflict();
+    if (met != null && refresh.patient()) {
+      return turn.conflict(Turn.Conflict.ofRead(met.intents(), refresh.to(), WaitPolicy.WAIT));
+    }
     if (refused != null || turn.conflict() != null) {
       return refused;
     }

@@ -101,7 +101,8 @@ final class TenureKeeper {
               new RecordLiveness(services.clock(), settings.recordTimeout()),
               new ClosingTracker(applier.closed()),
               new HoldFence(mark));
-      List<HeldLock> locks = locksBefore(begun.term());
+      List<HeldLock> locks = locksBefore(begun.term(), mark);
+      services.statuses().inheritLosses();
       if (!holds(begun)) {
         return null;
       }
@@ -113,7 +114,7 @@ final class TenureKeeper {
     }
   }
 
-  private List<HeldLock> locksBefore(long term) {
+  private List<HeldLock> locksBefore(long term, Timestamp mark) {
     List<HeldLock> left = LeftLocks.before(term, services.engine(), group.range());
     if (left != null) {
       return left;
@@ -122,7 +123,7 @@ final class TenureKeeper {
     if (span.end().compareTo(Keys.TABLES_START) <= 0) {
       return List.of();
     }
-    return services.statuses().locksIn(span).stream()
+    return services.statuses().locksIn(span, mark).stream()
         .map(it -> new HeldLock(it.transaction(), it.key(), it.strength(), it.gateway()))
         .toList();
   }

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Departure;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
@@ -45,6 +46,7 @@ final class Turn {
   @Nullable Key deletedByProgram;
 
   private final Supplier<RangeState> state;
+  private final BiPredicate<Key, Timestamp> lockedSince;
   private final LongRead longRead;
   private final Timestamp closed;
   private @Nullable Conflict conflict;
@@ -58,8 +60,10 @@ final class Turn {
       Supplier<RangeState> state,
       FreshTimestamp fresh,
       BiPredicate<Key, LockStrength> lockedByOthers,
+      BiPredicate<Key, Timestamp> lockedSince,
       LongRead longRead,
       Timestamp closed) {
+    this.lockedSince = lockedSince;
     this.longRead = longRead;
     this.closed = closed;
     this.batch = batch;
@@ -210,6 +214,14 @@ final class Turn {
 
   Answer refuse(Answer.Reason reason, String message) {
     return discard(new Answer.Refused(reason, message));
+  }
+
+  /** Returns null unless the request relies on a lock that has not lasted. */
+  @Nullable Answer refuseLostLock(Request request) {
+    Timestamp since = request.lockedSince();
+    return since == null || lockedSince.test(request.span().start(), since)
+        ? null
+        : refuse(Answer.Reason.CONFLICT, "a row lock was lost");
   }
 
   Answer refuseChanged(Contention change) {

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * them.
  */
 final class WriteEvaluation {
+  /** The sequence of a lock, which lies before those of all values. */
+  private static final int NO_VALUE = 0;
+
   /** Plans one write; null when a foreign intent is in its way. */
   @Nullable PlannedWrite plan(Turn turn, Request request, int index) {
     return switch (request) {
@@ -27,6 +30,7 @@ final class WriteEvaluation {
           plan(turn, index, put.key(), put.sequence(), put.value(), put.readAt(), false);
       case Request.Delete delete ->
           plan(turn, index, delete.key(), delete.sequence(), null, delete.readAt(), false);
+      case Request.Lock lock -> plan(turn, index, lock.key(), NO_VALUE, null, lock.readAt(), false);
       case Request.ConditionalPut put ->
           plan(turn, index, put.key(), put.sequence(), put.value(), null, true);
       case Request.PointWrite _,
@@ -57,6 +61,7 @@ final class WriteEvaluation {
   static boolean isWrite(Request request) {
     return request instanceof Request.Put
         || request instanceof Request.Delete
+        || request instanceof Request.Lock
         || request instanceof Request.ConditionalPut
         || request instanceof Request.PointWrite;
   }
@@ -84,6 +89,9 @@ final class WriteEvaluation {
         turn.writer.foundNewest(key, newest);
       }
       Answer refusal = refusal(turn, key, newest, readAt);
+      if (refusal == null && intent == null) {
+        refusal = turn.refuseLostLock(turn.batch.requests().get(index));
+      }
       if (refusal == null && onlyIfAbsent) {
         refusal = failedCondition(turn, key, intent, newest);
       }
@@ -198,7 +206,12 @@ final class WriteEvaluation {
     Intent intent =
         own != null
             ? own.with(value, at).pruned(turn.header().liveSequences())
-            : new Intent(turn.own(), anchor, turn.header().gateway(), at, List.of(value));
+            : new Intent(
+                turn.own(),
+                anchor,
+                turn.header().gateway(),
+                at,
+                write.sequence() == NO_VALUE ? List.of() : List.of(value));
     turn.writer.foundIntent(write.key(), own);
     turn.writer.intent(write.key(), intent);
     return intent.timestamp();

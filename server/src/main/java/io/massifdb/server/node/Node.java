@@ -95,6 +95,7 @@ import io.massifdb.txnlayer.oracle.DrawnTimestamps;
 import io.massifdb.txnlayer.oracle.OracleClient;
 import io.massifdb.txnlayer.oracle.OracleServer;
 import io.massifdb.txnlayer.oracle.VoterClocks;
+import io.massifdb.txnlayer.peers.LockLosses;
 import io.massifdb.txnlayer.peers.LockReclaim;
 import io.massifdb.txnlayer.peers.NearestReplica;
 import io.massifdb.txnlayer.peers.PeerWatch;
@@ -286,7 +287,8 @@ public final class Node implements ClusterService, AutoCloseable {
                         () ->
                             clusterSettings.isActive(FormatFeature.RECLAIMED_ROW_LOCKS)
                                 ? addresses.all()
-                                : List.of())),
+                                : List.of()),
+                    new LockLosses(sender)),
                 new ScanProgramEvaluator(),
                 snapshots,
                 holds),

@@ -7,6 +7,7 @@ import io.massifdb.sqlfrontend.system.activity.Activity.Party;
 import io.massifdb.sqlfrontend.system.activity.LockTarget;
 import io.massifdb.sqlfrontend.system.activity.ShownStatements;
 import io.massifdb.sqlfrontend.system.activity.TargetName;
+import java.util.function.Supplier;
 
 /** The DETAIL of 40001 and 40P01: the table, the key and the other statement. */
 final class ConflictDetail {
@@ -44,6 +45,18 @@ final class ConflictDetail {
         .withDetail(
             before == null || before.equals(error.message()) ? sentence : before + "\n" + sentence)
         .withSubject(new SqlException.Subject(name.schema(), name.table(), null, null));
+  }
+
+  /** The range that refuses a NOWAIT knows only the key. */
+  static SqlException namingRelation(
+      SqlException error, Incident incident, Supplier<Rights> rights) {
+    if (!error.message().equals("could not obtain lock on row")) {
+      return error;
+    }
+    String table = TargetName.of(incident.target(), rights.get(), EvaluationContext.NONE).table();
+    return table == null
+        ? error
+        : new SqlException(error.state(), error.message() + " in relation \"" + table + "\"");
   }
 
   private static String capital(String text) {

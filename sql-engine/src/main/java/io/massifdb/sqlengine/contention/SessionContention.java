@@ -129,7 +129,7 @@ public final class SessionContention {
     }
     if (incident.kind() == Incident.Kind.LOCK_NOT_AVAILABLE) {
       log.add(incident); // NOWAIT wants its answer at once
-      return error;
+      return ConflictDetail.namingRelation(error, incident, rights);
     }
     Clue clue = incident.clue();
     Incident known = clue == null ? incident : incident.with(log.search().find(List.of(clue)));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -30,9 +31,10 @@ public record LockReclaim(
     Transport transport,
     Clock clock,
     Supplier<List<NodeDescriptor>> gateways) {
-  private static final Duration WAIT = Duration.ofMillis(250);
+  private static final Duration WAIT = Duration.ofSeconds(1);
+  private static final Duration STEP = Duration.ofMillis(250);
 
-  List<ReclaimedLock> locksIn(KeySpan span, PeerWatch peers) {
+  List<ReclaimedLock> locksIn(KeySpan span, PeerWatch peers, Consumer<NodeId> late) {
     List<ReclaimedLock> locks = new ArrayList<>();
     Map<NodeId, CompletableFuture<byte[]>> replies = new LinkedHashMap<>();
     for (NodeDescriptor node : gateways.get()) {
@@ -51,8 +53,10 @@ public record LockReclaim(
     Deadline deadline = Deadline.in(clock, WAIT);
     try {
       for (Map.Entry<NodeId, CompletableFuture<byte[]>> reply : replies.entrySet()) {
-        if (!peers.isSilent(reply.getKey())) {
-          var _ = clock.await(reply.getValue(), deadline.remaining());
+        while (!reply.getValue().isDone()
+            && !deadline.hasPassed()
+            && !peers.isSilent(reply.getKey())) {
+          var _ = clock.await(reply.getValue(), deadline.remainingUpTo(STEP));
         }
       }
     } catch (InterruptedException _) {
@@ -61,6 +65,8 @@ public record LockReclaim(
     replies.forEach((node, reply) -> {
       if (reply.state() == Future.State.SUCCESS) {
         locks.addAll(MessageCodec.locks(reply.resultNow(), node));
+      } else {
+        late.accept(node);
       }
     });
     locks.sort(Comparator.comparing(ReclaimedLock::since).reversed());

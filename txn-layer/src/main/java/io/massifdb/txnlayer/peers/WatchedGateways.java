@@ -5,13 +5,14 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.ReclaimedLock;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.TransactionStatusSource;
 import java.util.List;
 
 /** Also knows which gateways are lost, so that nobody waits long for what they hold. */
 public record WatchedGateways(
-    TransactionStatusSource gateways, PeerWatch peers, LockReclaim reclaim)
+    TransactionStatusSource gateways, PeerWatch peers, LockReclaim reclaim, LockLosses losses)
     implements TransactionStatusSource {
   @Override
   public CoordinatorStanding standing(NodeId gateway, TransactionId transaction) {
@@ -24,8 +25,23 @@ public record WatchedGateways(
   }
 
   @Override
-  public List<ReclaimedLock> locksIn(KeySpan span) {
-    return reclaim.locksIn(span, peers);
+  public List<ReclaimedLock> locksIn(KeySpan span, Timestamp now) {
+    return reclaim.locksIn(span, peers, late -> losses.note(late, now));
+  }
+
+  @Override
+  public void noteLoss(NodeId gateway, TransactionId transaction) {
+    losses.note(gateway, transaction.begin());
+  }
+
+  @Override
+  public void inheritLosses() {
+    losses.inherit();
+  }
+
+  @Override
+  public boolean mayHaveLostLocks(NodeId gateway, TransactionId transaction) {
+    return losses.covers(gateway, transaction);
   }
 
   @Override

@@ -23,8 +23,7 @@ final class Pieces {
       return request;
     }
     return switch (request) {
-      case Request.Refresh refresh ->
-          new Request.Refresh(part, refresh.from(), refresh.to(), refresh.ofLock());
+      case Request.Refresh refresh -> refresh.over(part);
       case Request.ResolveIntent resolve ->
           new Request.ResolveIntent(part, resolve.transaction(), resolve.committedAt());
       case Request.TrimIntents trim -> new Request.TrimIntents(part, trim.above(), trim.upTo());
@@ -41,6 +40,7 @@ final class Pieces {
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
+          Request.Lock _,
           Request.PointWrite _,
           Request.EndTransaction _,
           Request.PushTransaction _,
@@ -93,6 +93,7 @@ final class Pieces {
           Request.Put _,
           Request.ConditionalPut _,
           Request.Delete _,
+          Request.Lock _,
           Request.PointWrite _,
           Request.EndTransaction _,
           Request.PushTransaction _,
@@ -121,6 +122,7 @@ final class Pieces {
       case Request.Get _,
           Request.Refresh _,
           Request.Delete _,
+          Request.Lock _,
           Request.PushTransaction _,
           Request.QueryIntent _,
           Request.RecoverTransaction _,

@@ -1,0 +1,72 @@
+package io.massifdb.kvapi.codec;
+
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.proto.KvProto;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The writes of rows that were read before. */
+final class WriteCodec {
+  private WriteCodec() {}
+
+  static KvProto.Put.Builder put(Request.Put put) {
+    KvProto.Put.Builder builder =
+        KvProto.Put.newBuilder()
+            .setKey(PartsCodec.bytes(put.key()))
+            .setValue(PartsCodec.bytes(put.value()))
+            .setSequence(put.sequence());
+    set(put.readAt(), builder::setReadAt);
+    set(put.lockedSince(), builder::setLockedSince);
+    return put.fate() == null ? builder : builder.setFate(RowFateCodec.fate(put.fate()));
+  }
+
+  static Request.Put put(KvProto.Put put) {
+    return new Request.Put(
+        PartsCodec.key(put.getKey()),
+        put.getValue().toByteArray(),
+        put.getSequence(),
+        put.hasReadAt() ? new Timestamp(put.getReadAt()) : null,
+        put.hasFate() ? RowFateCodec.fate(put.getFate()) : null,
+        put.hasLockedSince() ? new Timestamp(put.getLockedSince()) : null);
+  }
+
+  static KvProto.Delete.Builder delete(Request.Delete delete) {
+    KvProto.Delete.Builder builder =
+        KvProto.Delete.newBuilder()
+            .setKey(PartsCodec.bytes(delete.key()))
+            .setSequence(delete.sequence());
+    set(delete.readAt(), builder::setReadAt);
+    set(delete.lockedSince(), builder::setLockedSince);
+    return delete.fate() == null ? builder : builder.setFate(RowFateCodec.fate(delete.fate()));
+  }
+
+  static Request.Delete delete(KvProto.Delete delete) {
+    return new Request.Delete(
+        PartsCodec.key(delete.getKey()),
+        delete.getSequence(),
+        delete.hasReadAt() ? new Timestamp(delete.getReadAt()) : null,
+        delete.hasFate() ? RowFateCodec.fate(delete.getFate()) : null,
+        delete.hasLockedSince() ? new Timestamp(delete.getLockedSince()) : null);
+  }
+
+  static KvProto.Lock.Builder lock(Request.Lock lock) {
+    KvProto.Lock.Builder builder = KvProto.Lock.newBuilder().setKey(PartsCodec.bytes(lock.key()));
+    set(lock.readAt(), builder::setReadAt);
+    set(lock.lockedSince(), builder::setLockedSince);
+    return builder;
+  }
+
+  static Request.Lock lock(KvProto.Lock lock) {
+    return new Request.Lock(
+        PartsCodec.key(lock.getKey()),
+        lock.hasReadAt() ? new Timestamp(lock.getReadAt()) : null,
+        lock.hasLockedSince() ? new Timestamp(lock.getLockedSince()) : null);
+  }
+
+  private static void set(@Nullable Timestamp value, LongConsumer field) {
+    if (value != null) {
+      field.accept(value.value());
+    }
+  }
+}
