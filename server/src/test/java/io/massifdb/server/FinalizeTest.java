@@ -81,7 +81,7 @@ class FinalizeTest {
         assertThat((Object) statement.getWarnings()).as(sql).isNotNull();
       }
       assertThat(formats(directory)).containsExactly("6", "6", "6");
-      statement.execute("SET CLUSTER SETTING version = '9'");
+      statement.execute("SET CLUSTER SETTING version = '10'");
       for (String sql : revocations) {
         statement.execute(sql);
         assertThat((Object) statement.getWarnings()).as(sql).isNull();
@@ -111,7 +111,7 @@ class FinalizeTest {
       assertThat(Main.run("node", "finalize", "--rpc", cluster.node(1).rpcAddress())).isZero();
 
       NodeProcess back = cluster.restart(2);
-      assertThat(formats(directory)).containsExactly("9", "9", "9");
+      assertThat(formats(directory)).containsExactly("10", "10", "10");
       assertThat(Objects.requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
           .hasSeconds(9);
     }

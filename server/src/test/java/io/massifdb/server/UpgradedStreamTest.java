@@ -34,7 +34,7 @@ class UpgradedStreamTest {
           INSERT INTO streamed VALUES (1); COMMIT
           """);
       across.execute("BEGIN; UPDATE streamed SET id = 2");
-      admin.execute("SET CLUSTER SETTING version = '9'");
+      admin.execute("SET CLUSTER SETTING version = '10'");
       across.execute("UPDATE streamed SET id = 3; COMMIT");
       across.execute("BEGIN; UPDATE streamed SET id = 4; UPDATE streamed SET id = 5; COMMIT");
 

@@ -38,6 +38,9 @@ final class RangeScanCursor implements ScanCursor {
 
   private static final int FITTING_ROWS_FIRST = 16;
 
+  /** One changed or locked row has its whole page read again. */
+  private static final int RETESTED_ROWS_MAX = 4_096;
+
   private final TransactionState state;
   private final SnapshotMover mover;
   private final RowsBehindEntries behind;
@@ -54,7 +57,7 @@ final class RangeScanCursor implements ScanCursor {
   /** Limit of the page that is being read; 0 means none. */
   private long pageRows;
 
-  /** Bounds the rows of a page once a page was too large for a message; 0 until then. */
+  /** Bounds the rows of a page that may be retested, or was too large for a message; else 0. */
   private long fittingRows;
 
   private boolean closed;
@@ -87,6 +90,7 @@ final class RangeScanCursor implements ScanCursor {
     boolean plain =
         spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT && !spec.guard();
     this.speculation = plain ? speculative.begin(spec.spans().all()) : null;
+    this.fittingRows = spec.lock() != LockStrength.NONE && mayRetest() ? RETESTED_ROWS_MAX : 0;
     state.mark(position);
   }
 

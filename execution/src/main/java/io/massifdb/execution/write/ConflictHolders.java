@@ -3,10 +3,14 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -24,6 +28,7 @@ final class ConflictHolders {
   private final TableLayout table;
   private final List<IndexLayout> arbiters;
   private final boolean updates;
+  private final LockStrength strength;
   private final DataAccess data;
 
   /// DO NOTHING reads only the columns of the index entry.
@@ -34,12 +39,40 @@ final class ConflictHolders {
 
   private DataAccess.Claims claims;
 
-  ConflictHolders(TableLayout table, List<IndexLayout> arbiters, boolean updates, DataAccess data) {
+  ConflictHolders(
+      TableLayout table,
+      List<IndexLayout> arbiters,
+      boolean updates,
+      LockStrength strength,
+      DataAccess data) {
+    this.strength = strength;
     this.table = table;
     this.arbiters = arbiters;
     this.updates = updates;
     this.data = data;
     this.claims = data.claims();
+  }
+
+  /// DO UPDATE locks before it knows the new row, so any assignment to a unique key counts as its
+  /// change.
+  static LockStrength strength(PhysicalPlan.Insert plan) {
+    Conflict conflict = plan.conflict();
+    boolean assignsKey =
+        conflict != null
+            && conflict.action() instanceof Conflict.Assignments action
+            && Each.any(
+                plan.table().indexes(),
+                index ->
+                    index.unique()
+                        && index.condition() < 0
+                        && Each.any(index.keyOrdinals(), i -> isAssigned(plan.table(), action, i)));
+    return assignsKey ? LockStrength.EXCLUSIVE : LockStrength.NO_KEY_EXCLUSIVE;
+  }
+
+  private static boolean isAssigned(TableLayout table, Conflict.Assignments action, int ordinal) {
+    return !table.columns().get(ordinal).hidden()
+        && !(action.row().get(ordinal) instanceof Expression.Column kept
+            && kept.index() == ordinal);
   }
 
   /// Returns false, with nothing locked, if one of several rows has to wait.
@@ -93,7 +126,7 @@ final class ConflictHolders {
   private void lookUpIn(IndexLayout index, List<@Nullable Object[]> rows, WaitPolicy policy) {
     List<Key> keys =
         rows.stream().filter(index::mayConflict).map(index::key).distinct().sorted().toList();
-    Locking locking = new Locking(LockStrength.NO_KEY_EXCLUSIVE, policy);
+    Locking locking = new Locking(strength, policy);
     boolean settled = keys.isEmpty();
     while (!settled) {
       // Who deletes a row locks it before its entries, so an entry must not be locked first here.

@@ -78,7 +78,9 @@ final class ConflictResolver {
             .filter(index -> conflict.isArbiter(index.indexId()))
             .toList();
     this.update = update;
-    this.holders = new ConflictHolders(table, arbiters, update != null, context.data());
+    this.holders =
+        new ConflictHolders(
+            table, arbiters, update != null, ConflictHolders.strength(plan), context.data());
     this.meetsDeferrableKey = conflict.meetsDeferrableKey();
     this.exclusions =
         table.secondaries().stream()

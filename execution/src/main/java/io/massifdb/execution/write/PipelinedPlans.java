@@ -105,6 +105,7 @@ public final class PipelinedPlans {
 
   private static void addReadsOfUpsert(
       Insert insert, EvaluationContext context, List<KeyRead> reads) {
+    LockStrength strength = ConflictHolders.strength(insert);
     Operator values = given(insert.input(), context);
     values.open();
     for (Batch given = values.next(); given != null; given = values.next()) {
@@ -121,7 +122,7 @@ public final class PipelinedPlans {
         @Nullable Object[] row = new RowWrites(rows).row(i);
         for (IndexLayout index : insert.table().indexes()) {
           if (index.mayConflict(row)) {
-            reads.add(KeyRead.ofRow(index.key(row), LockStrength.NO_KEY_EXCLUSIVE));
+            reads.add(KeyRead.ofRow(index.key(row), strength));
           }
         }
       }

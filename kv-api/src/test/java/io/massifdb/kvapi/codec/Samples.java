@@ -5,6 +5,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.Departure;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -20,6 +21,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
@@ -139,12 +141,30 @@ final class Samples {
             lock,
             wait,
             list(this::pair),
-            maybeBytes());
+            maybeBytes(),
+            random.nextBoolean());
       }
-      case 2 -> new Request.Refresh(span(), timestamp(), timestamp(), sequence % 2 == 0);
-      case 3 -> new Request.Put(key(), bytes(), sequence, maybeTimestamp());
+      case 2 ->
+          new Request.Refresh(
+              span(), timestamp(), timestamp(), sequence % 2 == 0, random.nextBoolean());
+      case 3 ->
+          new Request.Put(
+              key(),
+              bytes(),
+              sequence,
+              maybeTimestamp(),
+              random.nextBoolean() ? null : fate(),
+              maybeTimestamp());
       case 4 -> new Request.ConditionalPut(key(), bytes(), sequence);
-      case 5 -> new Request.Delete(key(), sequence, maybeTimestamp());
+      case 5 ->
+          random.nextBoolean()
+              ? new Request.Lock(key(), maybeTimestamp(), maybeTimestamp())
+              : new Request.Delete(
+                  key(),
+                  sequence,
+                  maybeTimestamp(),
+                  random.nextBoolean() ? null : fate(),
+                  maybeTimestamp());
       case 6 -> new Request.EndTransaction(key(), form());
       case 7 ->
           new Request.PushTransaction(
@@ -251,7 +271,12 @@ final class Samples {
       case 12 -> new Answer.Aborted();
       case 13 -> new Answer.State(state());
       case 14 -> new Answer.InPlace(random.nextBoolean());
-      case 15 -> random.nextBoolean() ? new Answer.Done() : new Answer.Partial(key());
+      case 15 ->
+          random.nextBoolean()
+              ? new Answer.Done()
+              : random.nextBoolean()
+                  ? new Answer.Partial(key())
+                  : new Answer.Outdated(new Departure(key(), timestamp(), fate()));
       case 16 -> new Answer.MetaConflict(maybeBytes());
       case 18 ->
           new Answer.Changes(
@@ -314,5 +339,9 @@ final class Samples {
       case 5 -> new BatchResult.Ambiguous("connection lost");
       default -> throw new AssertionError(which);
     };
+  }
+
+  private RowFate fate() {
+    return random.nextBoolean() ? new RowFate.Moved(key()) : oneOf(List.of(RowFate.Gone.values()));
   }
 }
