@@ -109,12 +109,13 @@ class ContentionTest {
 
   private void aDeadlockThroughAWaiterAhead() {
     String sharing = "SELECT * FROM t WHERE id = 1 FOR SHARE";
-    s.a.run("BEGIN", sharing);
+    // A shared lock queues only if a holder is in its way when it comes.
+    s.a.run("BEGIN", sharing, "SAVEPOINT s", ONE);
     s.b.run("BEGIN", TWO);
     Supplier<String> ahead = s.c.start(ONE);
     Supplier<String> behind = s.b.start(sharing);
-    s.a.run(TWO, "COMMIT");
-    assertThat(behind.get()).startsWith("40P01").endsWith("blocked by process C: " + ONE + ")");
+    s.a.run("ROLLBACK TO s", TWO, "COMMIT");
+    assertThat(behind.get()).startsWith("40P01").endsWith("blocked by process A: " + sharing + ")");
     s.b.run("ROLLBACK");
     assertThat(ahead.get()).isEqualTo("ok");
   }

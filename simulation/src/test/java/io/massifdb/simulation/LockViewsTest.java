@@ -122,7 +122,7 @@ class LockViewsTest {
   }
 
   private void aBufferedWriteWaitsAtItsCommit() {
-    s.a.run("BEGIN", "SELECT * FROM t WHERE id = 2 FOR UPDATE");
+    s.a.run("BEGIN", "UPDATE t SET id = 2 WHERE id = 2");
     s.b.run("BEGIN", "INSERT INTO t VALUES (9, 9)");
     assertThat(s.c.rows(TABLE_LOCKS)).contains("B|relation|RowExclusiveLock|t");
     s.b.run("ROLLBACK");

@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * thread, except {@link #addTo} and {@link #isOnlyLocked}.
  */
 final class HeldLocks {
-  /** From so many locks on, intents replace them. */
-  private static final int IN_MEMORY_MAX = 25_000;
 
   private final TransactionState state;
   private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
@@ -173,7 +171,8 @@ final class HeldLocks {
   }
 
   boolean areMany() {
-    return grantsSinceSurplus >= IN_MEMORY_MAX && granted.size() >= IN_MEMORY_MAX;
+    return Math.min(grantsSinceSurplus, granted.size())
+        >= state.gateway.limits().locksInMemoryMax();
   }
 
   /**

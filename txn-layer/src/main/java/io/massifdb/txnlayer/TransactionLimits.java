@@ -42,6 +42,11 @@ public record TransactionLimits(
     return Math.min(bufferBytesMax, 1L << 20);
   }
 
+  /** From so many row locks on, intents replace them: they take about as much as a full buffer. */
+  long locksInMemoryMax() {
+    return Math.max(1, bufferBytesMax / 256);
+  }
+
   public TransactionLimits withBudgets(Duration request, Duration recovery) {
     return new TransactionLimits(
         bufferBytesMax,
