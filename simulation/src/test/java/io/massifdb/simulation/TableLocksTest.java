@@ -71,6 +71,7 @@ class TableLocksTest {
       """
       ........|t|SELECT 't'::regclass
       .......#|w|TABLE w
+      ########|w|CREATE OR REPLACE VIEW w AS TABLE t
       ......##|t|SELECT FROM w FOR SHARE
       ......##|t|INSERT INTO c VALUES (1)
       ........|t|DELETE FROM c

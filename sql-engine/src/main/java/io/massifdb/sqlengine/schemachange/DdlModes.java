@@ -82,6 +82,7 @@ final class DdlModes {
       case Statement.Alter it when isRelation(it.kind()) -> List.of(it.name());
       case Statement.Drop it when isRelation(it.kind()) -> it.names();
       case Statement.AlterSequence it -> List.of(it.name());
+      case Statement.CreateView it when it.orReplace() && !it.temporary() -> List.of(it.name());
       case Statement.Truncate it -> it.tables();
       case Statement.Reindex it
           when it.scope() == Statement.Reindex.Scope.TABLE

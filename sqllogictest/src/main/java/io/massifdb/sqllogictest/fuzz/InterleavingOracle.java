@@ -18,6 +18,9 @@ final class InterleavingOracle {
   private static final String DEADLOCK = "steps cut because PostgreSQL deadlocks";
   private static final String RACE = "steps cut because woken waiters race";
 
+  /// A write that names a partition locks its parent if DDL has emptied that connection's cache.
+  private static final String CACHE = "steps cut because PostgreSQL locks to fill a cache";
+
   private sealed interface Attempt {}
 
   private record Decided(InterleavingTrace trace) implements Attempt {}
@@ -53,6 +56,7 @@ final class InterleavingOracle {
       throws CrossDifference {
     try (InterleavingPlay play = new InterleavingPlay(postgres, tested, true)) {
       Map<Integer, Wait> before = Map.of();
+      Set<Integer> readers = Set.of();
       while (play.hasSteps()) {
         // One look is not atomic across connections, so a second must agree with it.
         Map<Integer, Wait> after =
@@ -67,6 +71,15 @@ final class InterleavingOracle {
         Set<Integer> stuck = deadlocked(after);
         if (!stuck.isEmpty()) {
           return new Cut(play.latestOf(stuck), DEADLOCK);
+        }
+        Set<Integer> earlier = readers;
+        readers = tested.mentions("part_") ? postgres.readersOfParent() : Set.of();
+        for (int reader : readers) {
+          int place = play.latestOf(Set.of(reader));
+          if (!earlier.contains(reader)
+              && tested.steps().get(place).sql().matches("(INSERT INTO|UPDATE) part_.*")) {
+            return new Cut(place, CACHE);
+          }
         }
         before = after;
       }

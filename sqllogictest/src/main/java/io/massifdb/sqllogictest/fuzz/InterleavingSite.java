@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -102,6 +103,18 @@ final class InterleavingSite implements AutoCloseable {
       waits.put(connection, new Wait(blockers, words.contains("tuple")));
     }
     return waits;
+  }
+
+  /// The connections that hold or want ACCESS SHARE on the partitioned table.
+  Set<Integer> readersOfParent() throws CrossDifference {
+    return CrossDifference.require(
+            observer,
+            "SELECT pid FROM pg_locks WHERE relation = to_regclass('part') AND mode ="
+                + " 'AccessShareLock'")
+        .stream()
+        .filter(processIds::contains)
+        .map(processIds::indexOf)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   List<String> rows(Interleaving tested) {
