@@ -169,4 +169,29 @@ class PartitionLocksTest {
       assertThat(s.c.rows("TABLE d1")).hasSize(3);
     });
   }
+
+  @Test
+  void rowsAreRoutedBelowAPartitionOnceItIsLocked() {
+    play(() -> {
+      s.a.run(
+          "CREATE TABLE rest PARTITION OF d DEFAULT PARTITION BY LIST (k)",
+          "CREATE TABLE r1 PARTITION OF rest FOR VALUES IN (21)",
+          "CREATE TABLE r2 PARTITION OF rest DEFAULT",
+          BEGIN,
+          "ALTER TABLE rest DETACH PARTITION r1");
+      s.b.run(BEGIN, "INSERT INTO d VALUES (2, 1)");
+      Supplier<String> writer =
+          s.b.start("INSERT INTO d VALUES (3, 1), (21, 1), (22, 1), (12, 1) RETURNING k");
+      s.a.run("COMMIT");
+      assertThat(writer.get()).isEqualTo("ok");
+      s.b.run("COMMIT");
+      assertThat(s.c.rows("SELECT k, tableoid::regclass FROM d WHERE k > 2 ORDER BY k"))
+          .containsExactly("3|d1", "11|d2", "12|d2", "21|r2", "22|r2");
+      s.a.run(BEGIN, "ALTER TABLE d ATTACH PARTITION r1 FOR VALUES FROM (30) TO (40)");
+      s.b.run(BEGIN);
+      writer = s.b.start("INSERT INTO d VALUES (31, 1), (32, 1)");
+      s.a.run("COMMIT");
+      assertThat(writer.get()).startsWith("23514");
+    });
+  }
 }

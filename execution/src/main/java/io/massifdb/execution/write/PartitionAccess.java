@@ -7,9 +7,9 @@ public interface PartitionAccess {
   /// For plans that have all their locks from the start.
   PartitionAccess LOCKED = new PartitionAccess() {};
 
-  /// Locks a leaf before rows are routed to it. Returns the write whose plan for that leaf fits the
-  /// leaf as it is now: the given one, unless the leaf was changed before it was locked.
-  default PhysicalPlan.PartitionedWrite open(PhysicalPlan.PartitionedWrite write, long leafId) {
+  /// Locks a partition before rows are routed to it. Returns the write that fits the partition as
+  /// it is now: the given one, unless that was changed before it was locked.
+  default PhysicalPlan.PartitionedWrite open(PhysicalPlan.PartitionedWrite write, long tableId) {
     return write;
   }
 

@@ -123,7 +123,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
     bounds.testChecks(rows);
     int[] targets = route(rows);
     BatchBuilder ordered =
-        new BatchBuilder(requireNonNull(plan.targets().get(targets[rows.row(0)]).insert()).types());
+        new BatchBuilder(
+            requireNonNull(inserts.targets().get(targets[rows.row(0)]).insert()).types());
     if (plan.firesRowTriggers()) {
       RowRouter.forEachRun(
           rows, targets, (run, leaf) -> append(leaves.run(inserts.open(leaf, run), run), ordered));
@@ -143,7 +144,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
     if (written.size() == 1) {
       return written.values().iterator().next();
     }
-    int[] given = new int[plan.targets().size()];
+    int[] given = new int[inserts.targets().size()];
     int[] taken = new int[given.length];
     for (int i = 0; i < rows.size(); i++) {
       int leaf = targets[rows.row(i)];
@@ -157,7 +158,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   /// The rows before one that no partition takes have their waits and errors first.
   private int[] route(Batch rows) {
     try {
-      return router.targets(rows);
+      return inserts.route(rows);
     } catch (SqlException e) {
       if (rows.size() > 1 && e.state().equals(SqlState.CHECK_VIOLATION)) {
         var _ = insert(rows.part(0, rows.size() / 2));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
@@ -27,7 +28,16 @@ final class RowRouter {
   private final EvaluationContext context;
   private final IdentityHashMap<Routing.Level, Expressions> keys = new IdentityHashMap<>();
 
+  private final BiPredicate<Routing.Level, Batch> enters;
+
   RowRouter(Routing routing, EvaluationContext context) {
+    this(routing, context, (_, _) -> true);
+  }
+
+  /// @param enters is asked before rows go down from a level; those that it turns away get no
+  ///   target
+  RowRouter(Routing routing, EvaluationContext context, BiPredicate<Routing.Level, Batch> enters) {
+    this.enters = enters;
     this.routing = routing;
     this.context = context;
   }
@@ -45,6 +55,7 @@ final class RowRouter {
     switch (step) {
       case Routing.Target(int number) ->
           IntStream.range(0, rows.size()).forEach(i -> targets[rows.row(i)] = number);
+      case Routing.Level level when !enters.test(level, rows) -> {}
       case Routing.Level level -> {
         Vector[] values =
             keys.computeIfAbsent(level, _ -> new Expressions(level.keys())).evaluate(rows, context);

@@ -71,6 +71,7 @@ public final class PartitionKeys {
     }
     TableLayout layout = queries.layout(table);
     return new Routing.Level(
+        table.id(),
         layout.schemaName(),
         table.name(),
         PartitionScheme.of(table),

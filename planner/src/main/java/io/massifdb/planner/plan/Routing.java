@@ -15,6 +15,7 @@ public sealed interface Routing {
   /// @param keys over the row of the table at the top
   /// @param partitions in the order of the scheme's
   record Level(
+      long tableId,
       String schemaName,
       String tableName,
       PartitionScheme scheme,

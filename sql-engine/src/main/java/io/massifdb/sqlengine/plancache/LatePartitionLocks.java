@@ -7,6 +7,7 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.write.PartitionAccess;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.IdentityHashMap;
 import java.util.List;
 
 /// Locks partitions for one run of a plan, as its rows reach them.
@@ -17,6 +18,8 @@ final class LatePartitionLocks implements PartitionAccess {
   private final PlannedStatement plan;
   private final SessionPlans plans;
   private final SessionTransaction transaction;
+  private final IdentityHashMap<PhysicalPlan, PlannedStatement> replanned =
+      new IdentityHashMap<>(1);
   private PlannedStatement newest;
 
   LatePartitionLocks(PlannedStatement plan, SessionPlans plans, SessionTransaction transaction) {
@@ -27,27 +30,30 @@ final class LatePartitionLocks implements PartitionAccess {
   }
 
   @Override
-  public PhysicalPlan.PartitionedWrite open(PhysicalPlan.PartitionedWrite write, long leafId) {
-    PlanSource source = plan.locks().source();
+  public PhysicalPlan.PartitionedWrite open(PhysicalPlan.PartitionedWrite write, long tableId) {
+    PlannedStatement owner = replanned.getOrDefault(write, plan);
+    PlanSource source = owner.locks().source();
     if (source == null) {
       return write;
     }
-    LockRequest lock = LockName.object(leafId).in(LockMode.ROW_EXCLUSIVE);
+    LockRequest lock = LockName.object(tableId).in(LockMode.ROW_EXCLUSIVE);
     transaction.locks().takeInStatement(List.of(lock));
-    if (plan.catalogVersion() == transaction.catalog().version()
+    if (owner.catalogVersion() == transaction.catalog().version()
         || transaction.locks().isUnchangedSince(source.catalog(), lock)) {
       return write;
     }
     while (newest.catalogVersion() != transaction.catalog().version()) {
       newest = plans.again(source);
+      PlanLocks.routedWrites(newest.plan()).forEach(it -> replanned.put(it, newest));
       transaction.locks().takeInStatement(newest.locks().withoutLeaves().tables());
     }
-    return counterpart(write);
+    return counterpart(owner, write);
   }
 
   @SuppressWarnings("ReferenceEquality")
-  private PhysicalPlan.PartitionedWrite counterpart(PhysicalPlan.PartitionedWrite write) {
-    long place = PlanLocks.routedWrites(plan.plan()).takeWhile(it -> it != write).count();
+  private PhysicalPlan.PartitionedWrite counterpart(
+      PlannedStatement owner, PhysicalPlan.PartitionedWrite write) {
+    long place = PlanLocks.routedWrites(owner.plan()).takeWhile(it -> it != write).count();
     return PlanLocks.routedWrites(newest.plan())
         .skip(place)
         .findFirst()

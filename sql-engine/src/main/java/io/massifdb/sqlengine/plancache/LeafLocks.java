@@ -4,7 +4,9 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Pruning;
+import io.massifdb.planner.plan.Routing;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tells which of a plan's locks are on leaves that a run may never touch.
+/// Tells which of a plan's locks are on partitions that a run may never touch.
 ///
 /// @param fixed those that every run needs
 /// @param reads choose their leaves when they run
@@ -27,6 +29,18 @@ record LeafLocks(
     Set<Long> leaves = new HashSet<>();
     reads.forEach(it -> PlanLocks.scanned(it).forEach(leaves::add));
     PlanLocks.routedWrites(plan).forEach(it -> leaves.addAll(it.leaves().keySet()));
+    Set<Long> scanned = PlanLocks.scanned(plan).collect(Collectors.toSet());
+    // Pruning relies on the tables between the root and the leaves, routing only on those that it
+    // passes.
+    PlanLocks.routedWrites(plan)
+        .forEach(it ->
+            levels(it.routing())
+                .forEach(
+                    (it.statement() instanceof PhysicalPlan.Insert
+                                && Collections.disjoint(scanned, it.leaves().keySet())
+                            ? leaves
+                            : needed)
+                        ::add));
     leaves.removeAll(needed);
     return new LeafLocks(
         Each.filter(all, it -> !leaves.contains(it.name().id())),
@@ -34,6 +48,13 @@ record LeafLocks(
         all.stream()
             .filter(it -> leaves.contains(it.name().id()))
             .collect(Collectors.toMap(it -> it.name().id(), it -> it)));
+  }
+
+  private static Stream<Long> levels(Routing step) {
+    return step instanceof Routing.Level level
+        ? Stream.concat(
+            Stream.of(level.tableId()), level.partitions().stream().flatMap(LeafLocks::levels))
+        : Stream.empty();
   }
 
   private static void collect(

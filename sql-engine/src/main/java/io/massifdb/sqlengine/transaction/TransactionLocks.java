@@ -79,9 +79,11 @@ public final class TransactionLocks {
     transaction.shown().uses(locks);
   }
 
-  /// Whether what was planned for a locked leaf under the older catalog fits the transaction's.
+  /// Whether what was planned for a locked partition under the older catalog fits the
+  /// transaction's.
   public boolean isUnchangedSince(CatalogSnapshot planned, LockRequest lock) {
-    return new CatalogGap(planned, transaction.catalog(), _ -> Long.MAX_VALUE, _ -> true)
+    return new CatalogGap(
+            planned, transaction.catalog(), _ -> Long.MAX_VALUE, id -> id != lock.name().id())
         .permits(lock);
   }
 
