@@ -17,6 +17,7 @@ import io.massifdb.expression.type.UserType;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Looks up the types that users defined.
@@ -159,5 +160,18 @@ public final class CatalogTypes {
           SqlState.FEATURE_NOT_SUPPORTED, "an array of domain " + element + " is not supported");
     }
     return SqlType.declaredArray(element);
+  }
+
+  /// The present definition of a user's type, or of an array of one. Other types, and dropped ones,
+  /// stay as they are.
+  public static SqlType current(SqlType type, Supplier<CatalogSnapshot> catalog) {
+    boolean ofElements = type.isArray() && type.domain() == null;
+    SqlType own = ofElements ? type.elementWithDomain() : type;
+    if (own.user() == null
+        || !(catalog.get().relation(own.catalogOid()).orElse(null) instanceof TypeDescriptor found)
+        || found.type().equals(own)) {
+      return type;
+    }
+    return ofElements ? SqlType.declaredArray(found.type()) : found.type();
   }
 }

@@ -1,14 +1,11 @@
 package io.massifdb.simulation;
 
-import java.util.function.Supplier;
-
-import org.junit.jupiter.params.provider.ValueSource;
-
-import org.junit.jupiter.api.Test;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What sequences, enums and ANALYZE wait for.
 class ObjectLocksTest {
@@ -100,6 +97,24 @@ class ObjectLocksTest {
           s.a.start("DO $$ BEGIN PERFORM pg_sleep(2); PERFORM pg_export_snapshot(); END $$");
       s.b.run("CREATE TABLE other ()");
       assertThat(export.get()).isEqualTo("ok");
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "(mood, mood[], pair)"})
+  void aPreparedStatementReadsParametersByThePresentTypes(String stated) {
+    s.play(() -> {
+      s.a.run(
+          "CREATE TYPE mood AS ENUM ('calm')",
+          "CREATE TYPE pair AS (m mood)",
+          "CREATE TABLE w (m mood, many mood[], p pair)",
+          "PREPARE put " + stated + " AS INSERT INTO w VALUES ($1, $2, $3)");
+      s.b.run(
+          "ALTER TYPE mood RENAME VALUE 'calm' TO 'dull'",
+          "ALTER TYPE mood ADD VALUE 'calm'",
+          "ALTER TYPE pair ADD ATTRIBUTE n int");
+      s.a.run("EXECUTE put('calm', '{dull,calm}', '(calm,1)')");
+      assertThat(s.c.rows("TABLE w")).containsExactly("calm|{dull,calm}|(calm,1)");
     });
   }
 }

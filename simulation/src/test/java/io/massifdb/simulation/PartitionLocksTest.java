@@ -194,4 +194,21 @@ class PartitionLocksTest {
       assertThat(writer.get()).startsWith("23514");
     });
   }
+
+  @Test
+  void aRunningInsertStillReachesAPartitionThatIsBeingDetached() {
+    play(() -> {
+      s.a.run(
+          "CREATE FUNCTION twice() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.p = 2 * NEW.p;"
+              + " RETURN NEW; END'",
+          "CREATE TRIGGER twice BEFORE INSERT ON d FOR EACH ROW EXECUTE FUNCTION twice()");
+      s.b.run(BEGIN);
+      Supplier<String> insert = s.b.start("INSERT INTO d SELECT 2, 2 FROM pg_sleep(3)");
+      Supplier<String> detach = s.a.start(DETACH);
+      assertThat(insert.get()).isEqualTo("ok");
+      s.b.run("COMMIT");
+      assertThat(detach.get()).isEqualTo("ok");
+      assertThat(s.c.rows("TABLE d1")).containsExactly("1|1", "2|4");
+    });
+  }
 }

@@ -92,6 +92,7 @@ class TableLocksTest {
       ........|d2|UPDATE d SET k = 1 WHERE k = 1
       ........|d2|PREPARE one AS DELETE FROM d WHERE k = $1; EXECUTE one(1)
       ....####|d2|EXECUTE one(5)
+      ........|d2|EXPLAIN EXECUTE one(1)
       ........|d2|SELECT FROM d WHERE k = 1
       ........|d1|ALTER TABLE d ATTACH PARTITION e FOR VALUES IN (2)
       ########|d2|ALTER TABLE d ATTACH PARTITION e FOR VALUES IN (2)
@@ -275,6 +276,20 @@ class TableLocksTest {
       s.world.sleep(Duration.ofSeconds(2));
       assertThat(s.another(2).rows("TABLE t")).hasSize(3);
       assertThat(s.a.start("CREATE INDEX ON t (v)").get()).isEqualTo("ok");
+    });
+  }
+
+  @Test
+  void aRowThatBreaksACheckIsRefusedBeforeItIsAwaited() {
+    s.play(() -> {
+      s.a.run("ALTER TABLE t ADD CHECK (v < 10)", BEGIN, "UPDATE t SET v = 2 WHERE id = 1");
+      s.b.run(BEGIN, "SET lock_timeout = 100");
+      assertThat(s.b.outcome("UPDATE t SET v = v + 9 WHERE id = 1")).startsWith("23514");
+      s.c.run(BEGIN);
+      Supplier<String> update = s.c.start("UPDATE t SET v = v + 5 WHERE id = 1");
+      s.a.run("COMMIT");
+      assertThat(update.get()).isEqualTo("ok");
+      assertThat(s.c.rows("SELECT v FROM t WHERE id = 1")).containsExactly("7");
     });
   }
 }

@@ -4,13 +4,20 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.scan.PointGetOperator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
+import io.massifdb.planner.plan.RowCheck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// UPDATE. A row that the input names several times (UPDATE ... FROM) is changed once.
@@ -39,6 +46,34 @@ public final class UpdateOperator extends WritingOperator {
     this.references =
         new ReferenceWatch(
             table, plan.references(), plan.referenced(), plan.duties().keys(), context);
+    if (context.data().isReadCommitted()
+        && input instanceof PointGetOperator byKey
+        && mayCheckTwice(plan)) {
+      // PostgreSQL refuses a new row before it waits for the old one.
+      byKey.beforeWait(old -> {
+        if (old.size() > 0) {
+          constraints.test(generated.fill(assigned(old)));
+        }
+      });
+    }
+  }
+
+  private boolean mayCheckTwice(Update plan) {
+    return !plan.checks().isEmpty()
+        && !triggers.fireBeforeRows()
+        && !rowByRow
+        && plan.input() instanceof PhysicalPlan.PointGet get
+        && Each.all(plan.checks(), it -> it.query() == null)
+        && Stream.of(
+                plan.row().stream(),
+                plan.checks().stream().map(RowCheck::condition),
+                Stream.ofNullable(get.filter()),
+                Stream.ofNullable(get.projections()).flatMap(List::stream))
+            .flatMap(it -> it)
+            .noneMatch(value ->
+                ExpressionTree.any(
+                    value,
+                    it -> it instanceof Expression.Call call && call.function().isVolatile()));
   }
 
   @Override

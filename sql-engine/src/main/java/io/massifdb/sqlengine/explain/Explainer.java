@@ -87,7 +87,12 @@ public final class Explainer {
   /** The rows of the answer. ANALYZE measures {@code atEnd} as a part of the statement. */
   List<String> explain(ParsedStatement inner, Arguments arguments, Runnable atEnd) {
     long started = nanos();
-    PlannedStatement plan = executor.plans().of(inner, arguments.types());
+    PlannedStatement plan =
+        arguments.values().isEmpty()
+            ? executor.plans().of(inner, arguments.types())
+            : executor
+                .plans()
+                .pruned(inner, arguments.types(), executor.pruning(arguments.values()));
     executor.requireRights(plan);
     double planningMillis = (nanos() - started) / 1e6;
     PlanProfile profile = new PlanProfile(this::nanos);

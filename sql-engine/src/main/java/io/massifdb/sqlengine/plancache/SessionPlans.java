@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -156,7 +157,7 @@ public final class SessionPlans {
   /** The same for one run, which locks no partition that its values prune. */
   public PlannedStatement of(
       PreparedStatement statement, ParsedStatement parsed, Supplier<Pruning.Values> values) {
-    PlannedStatement plan = of(parsed, statement.given(), it -> it.pruned(values));
+    PlannedStatement plan = pruned(parsed, statement.given(), values);
     statement.requireSameResult(plan.columns());
     return plan;
   }
@@ -311,6 +312,13 @@ public final class SessionPlans {
         sql, session.databaseId(), session.searchPath().all(), given, limits(), viewer);
   }
 
+  /** A type as the next statement will know it. */
+  public SqlType current(SqlType type) {
+    return type.user() == null && !type.isArray()
+        ? type
+        : CatalogTypes.current(type, transaction.schema()::upcoming);
+  }
+
   public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
     return services.planner().indexedLayout(table, catalog);
   }
@@ -413,5 +421,11 @@ public final class SessionPlans {
     return plan.locks().hasPartitions()
         ? new LatePartitionLocks(plan, this, transaction)
         : PartitionAccess.LOCKED;
+  }
+
+  /** For one run with these values. */
+  public PlannedStatement pruned(
+      ParsedStatement parsed, List<@Nullable SqlType> given, Supplier<Pruning.Values> values) {
+    return of(parsed, given, it -> it.pruned(values));
   }
 }

@@ -102,7 +102,7 @@ public final class ExtendedQueries {
   }
 
   public void bind(FrontendMessage.Bind message) {
-    PreparedStatement statement = statement(message.statement());
+    PreparedStatement statement = statement(message.statement()).withCurrentTypes(executor.plans());
     List<SqlType> types = statement.parameterTypes();
     if (message.parameters().size() != types.size()) {
       throw new SqlException(

@@ -172,7 +172,7 @@ final class LookAhead {
         ParameterDecoder.decoded(
             bind.parameters(),
             bind.parameterFormats(),
-            statement.parameterTypes(),
+            statement.withCurrentTypes(executor.plans()).parameterTypes(),
             writer.encoding(),
             executor.evaluation(List.of())),
         reads);

@@ -92,10 +92,7 @@ public final class PreparedCommands {
    */
   public @Nullable ParsedStatement execute(
       Statement.Execute execute, Arguments arguments, boolean describeRows) {
-    PreparedStatement prepared = statements.get(execute.name());
-    if (prepared == null) {
-      throw noStatement(execute.name());
-    }
+    PreparedStatement prepared = named(execute);
     ParsedStatement parsed = prepared.parsed();
     if (parsed == null) {
       writer.emptyQueryResponse();
@@ -148,10 +145,7 @@ public final class PreparedCommands {
 
   /** For EXPLAIN EXECUTE: the prepared statement with its values. */
   public Portal bind(Statement.Execute execute) {
-    PreparedStatement prepared = statements.get(execute.name());
-    if (prepared == null) {
-      throw noStatement(execute.name());
-    }
+    PreparedStatement prepared = named(execute);
     return new Portal(prepared, values(execute, prepared), new short[0]);
   }
 
@@ -169,5 +163,13 @@ public final class PreparedCommands {
       values.add(constant(execute.arguments().get(i), types.get(i)));
     }
     return values;
+  }
+
+  private PreparedStatement named(Statement.Execute execute) {
+    PreparedStatement prepared = statements.get(execute.name());
+    if (prepared == null) {
+      throw noStatement(execute.name());
+    }
+    return prepared.withCurrentTypes(executor.plans());
   }
 }

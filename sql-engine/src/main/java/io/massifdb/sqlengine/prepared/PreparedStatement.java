@@ -2,9 +2,12 @@ package io.massifdb.sqlengine.prepared;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,19 @@ public record PreparedStatement(
       List<@Nullable SqlType> given,
       List<SqlType> parameterTypes) {
     this(sql, parsed, given, parameterTypes, null);
+  }
+
+  /** Parameters are read by the labels and fields that their types have now. */
+  PreparedStatement withCurrentTypes(SessionPlans plans) {
+    for (int i = 0; i < parameterTypes.size(); i++) {
+      if (!plans.current(parameterTypes.get(i)).equals(parameterTypes.get(i))) {
+        List<@Nullable SqlType> stated = new ArrayList<>();
+        given.forEach(it -> stated.add(it == null ? null : plans.current(it)));
+        return new PreparedStatement(
+            sql, parsed, stated, Each.map(parameterTypes, plans::current), columns, message);
+      }
+    }
+    return this;
   }
 
   PreparedStatement parsedFrom(String text) {

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.ChangedTables;
@@ -72,7 +73,7 @@ record CatalogGap(
 
   /// Writers keep a constraint whether it is validated or not.
   private boolean writesAlike(TableDescriptor old, TableDescriptor table) {
-    return old.triggers().equals(table.triggers())
+    return keptTriggers(old, table).equals(table.triggers())
         && old.properties().checkOption() == table.properties().checkOption()
         && Set.copyOf(Each.map(old.checks(), CheckConstraint::expressionSql))
             .equals(Set.copyOf(Each.map(table.checks(), CheckConstraint::expressionSql)))
@@ -82,6 +83,15 @@ record CatalogGap(
             : foreignKeys(used, old).equals(foreignKeys(newest, table))
                 && Objects.equals(
                     PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table)));
+  }
+
+  /// A detached table loses its parent's triggers, which still fire for the parent's older users.
+  private TableTriggers keptTriggers(TableDescriptor old, TableDescriptor table) {
+    if (!isBeingDetached(old, table)) {
+      return old.triggers();
+    }
+    TableDescriptor parent = used.table(old.partitioning().parentId()).orElseThrow();
+    return old.triggers().without(it -> PartitionTree.original(parent, it).isPresent());
   }
 
   private static boolean isMaintainedAlike(IndexDescriptor old, IndexDescriptor index) {

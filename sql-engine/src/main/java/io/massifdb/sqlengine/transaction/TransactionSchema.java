@@ -62,6 +62,14 @@ public final class TransactionSchema {
     return new NewestLabels(catalogStore);
   }
 
+  /** The catalog that the next statement will begin with. It takes no lease. */
+  public CatalogSnapshot upcoming() {
+    return lease != null
+            && (isChanged() || transaction.isolation() != IsolationLevel.READ_COMMITTED)
+        ? catalog()
+        : catalogStore.latest();
+  }
+
   boolean hasLease() {
     return lease != null;
   }

@@ -9,14 +9,17 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
+import io.massifdb.txnlayer.LockNotAvailableException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,7 @@ public final class PointGetOperator implements Operator {
   private final EntryProgram entries;
   private List<Key> keys = List.of();
   private int next;
+  private @Nullable Consumer<Batch> beforeWait;
 
   public PointGetOperator(
       PointGet plan, int batchRows, DataAccess data, EvaluationContext context) {
@@ -126,7 +130,7 @@ public final class PointGetOperator implements Operator {
 
   /// As [#present]. A row whose key has changed matches only if the new key is wanted too.
   private List<byte[]> lock(List<Key> chunk, List<Key> present) {
-    List<@Nullable KeyValue> locked = data.followRows(chunk, plan.locking(), /* searched= */ false);
+    List<@Nullable KeyValue> locked = follow(chunk);
     List<byte[]> rows = new ArrayList<>(chunk.size());
     for (int i = 0; i < chunk.size(); i++) {
       KeyValue row = locked.get(i);
@@ -136,6 +140,28 @@ public final class PointGetOperator implements Operator {
       }
     }
     return rows;
+  }
+
+  /// If a row has to be awaited, `test` first gets it as the snapshot has it.
+  public void beforeWait(Consumer<Batch> test) {
+    beforeWait = test;
+  }
+
+  private List<@Nullable KeyValue> follow(List<Key> chunk) {
+    Consumer<Batch> test = beforeWait;
+    if (test != null && chunk.size() == 1) {
+      try {
+        return data.followRows(
+            chunk,
+            new Locking(plan.locking().strength(), WaitPolicy.NO_WAIT),
+            /* searched= */ false);
+      } catch (LockNotAvailableException _) {
+        List<Key> present = new ArrayList<>();
+        List<byte[]> seen = present(chunk, data.getAll(chunk, Locking.NONE), present);
+        test.accept(entries.run(present, seen, context));
+      }
+    }
+    return data.followRows(chunk, plan.locking(), /* searched= */ false);
   }
 
   private Batch fetch(List<Key> chunk) {
