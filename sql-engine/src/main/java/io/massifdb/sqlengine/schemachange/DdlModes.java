@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
@@ -84,9 +83,8 @@ final class DdlModes {
       case Statement.Drop it when isRelation(it.kind()) -> it.names();
       case Statement.AlterSequence it -> List.of(it.name());
       case Statement.CreateView it when it.orReplace() && !it.temporary() -> List.of(it.name());
-      case Statement.CreateTable it
-          when !it.ifNotExists() && it.partitions().of() instanceof PartitionClauses.Of of ->
-          List.of(of.parent());
+      case Statement.CreateTable it when !it.ifNotExists() && it.partitions().of() != null ->
+          List.of(requireNonNull(it.partitions().of()).parent());
       case Statement.Truncate it -> it.tables();
       case Statement.Reindex it
           when it.scope() == Statement.Reindex.Scope.TABLE
