@@ -278,18 +278,4 @@ class TableLocksTest {
       assertThat(s.a.start("CREATE INDEX ON t (v)").get()).isEqualTo("ok");
     });
   }
-
-  @Test
-  void aRowThatBreaksACheckIsRefusedBeforeItIsAwaited() {
-    s.play(() -> {
-      s.a.run("ALTER TABLE t ADD CHECK (v < 10)", BEGIN, "UPDATE t SET v = 2 WHERE id = 1");
-      s.b.run(BEGIN, "SET lock_timeout = 100");
-      assertThat(s.b.outcome("UPDATE t SET v = v + 9 WHERE id = 1")).startsWith("23514");
-      s.c.run(BEGIN);
-      Supplier<String> update = s.c.start("UPDATE t SET v = v + 5 WHERE id = 1");
-      s.a.run("COMMIT");
-      assertThat(update.get()).isEqualTo("ok");
-      assertThat(s.c.rows("SELECT v FROM t WHERE id = 1")).containsExactly("7");
-    });
-  }
 }

@@ -167,6 +167,11 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
+  public void statementEnded() {
+    state.held.statementEnded();
+  }
+
+  @Override
   public void locksExplicitly() {
     state.locksExplicitly = true;
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,12 @@ final class HeldLocks {
   private final Map<Key, Long> changed = new ConcurrentSkipListMap<>();
 
   private final List<Key> changedInOrder = new ArrayList<>();
+
+  /** The rows that the running statement has locked in order to write them, at READ COMMITTED. */
+  private final List<Key> toWrite = new ArrayList<>();
+
+  /** Those that an earlier statement has left unwritten, as after a failed second test. */
+  private final Set<Key> unwritten = ConcurrentHashMap.newKeySet();
 
   /** {@code explicit}: a query has taken this lock, or a weaker one. */
   private record Grant(
@@ -88,10 +95,24 @@ final class HeldLocks {
     }
     if (strength.isExclusive() && !state.locksExplicitly) {
       changes(key);
+      if (state.isolation == IsolationLevel.READ_COMMITTED
+          && toWrite.size() + unwritten.size() < TransactionState.EXACT_ROWS_MAX) {
+        toWrite.add(key);
+      }
     }
   }
 
+  void statementEnded() {
+    if (!toWrite.isEmpty() && !state.writeThrough.hasBegun()) {
+      toWrite.stream().filter(key -> !isBuffered(key)).forEach(unwritten::add);
+    }
+    toWrite.clear();
+  }
+
   void changes(Key key) {
+    if (!unwritten.isEmpty()) {
+      unwritten.remove(key);
+    }
     Grant grant = granted.get(key);
     if (grant != null && grant.explicit && changed.putIfAbsent(key, state.nextStep()) == null) {
       changedInOrder.add(key);
@@ -100,7 +121,8 @@ final class HeldLocks {
 
   boolean isOnlyLocked(Key key) {
     Grant grant = granted.get(key);
-    return grant != null && grant.explicit && !changed.containsKey(key);
+    return grant != null
+        && ((grant.explicit && !changed.containsKey(key)) || unwritten.contains(key));
   }
 
   private boolean lists(Key key, long step) {

@@ -82,6 +82,9 @@ public interface Transaction {
   /** The running statement takes its locks for their own sake, and not to write the rows. */
   void locksExplicitly();
 
+  /** The client's statement has ended, so the rows that it has not written are only locked. */
+  void statementEnded();
+
   /**
    * After {@link StatementRetryException}: forgets the statement's writes, takes a fresh snapshot.
    */

@@ -209,6 +209,7 @@ public final class PortalRunner {
       portal.suspend(transaction.open(), plan);
     }
     executor.consequences(Objects.requireNonNull(portal.cursor()).references());
+    transaction.open().statementEnded();
     return more;
   }
 }
