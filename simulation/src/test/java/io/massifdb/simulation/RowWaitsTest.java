@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/// Statements that fail at once, although another transaction has locked their row.
+/// Statements that must not wait for a row, although another transaction has locked or wants it.
 class RowWaitsTest {
   private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
   private final ThreeSessions s = new ThreeSessions();
@@ -37,6 +37,19 @@ class RowWaitsTest {
       s.b.run("DELETE FROM t WHERE id = 1");
       s.c.run("ROLLBACK", BEGIN);
       assertThat(s.c.outcome("INSERT INTO t VALUES (1, 1)")).startsWith("55P03");
+    });
+  }
+
+  @Test
+  void aChangeOfAKeyHoldsNothingWhileItWaitsForThoseWhoShareIt() {
+    s.play(() -> {
+      s.a.run(BEGIN, "SELECT FROM t WHERE id = 1 FOR KEY SHARE");
+      s.b.run(BEGIN);
+      Supplier<String> move = s.b.start("UPDATE t SET id = 4, v = v + 1 WHERE id = 1");
+      s.a.run("UPDATE t SET v = 10 WHERE id = 1", "COMMIT");
+      assertThat(move.get()).isEqualTo("ok");
+      s.b.run("COMMIT");
+      assertThat(s.c.rows("TABLE t ORDER BY id")).containsExactly("2|2", "3|3", "4|11");
     });
   }
 }

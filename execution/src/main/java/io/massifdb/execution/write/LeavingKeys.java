@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Locks exclusively the keys that a statement takes away, so that it waits for those who hold them
@@ -65,6 +66,10 @@ final class LeavingKeys {
         }
       }
     }
+  }
+
+  boolean anyKeyColumn(Predicate<Integer> test) {
+    return Each.any(unique, it -> Each.any(it.keyOrdinals(), test));
   }
 
   /// A row that an update takes to another partition.

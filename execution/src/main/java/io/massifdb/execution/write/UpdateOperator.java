@@ -17,6 +17,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,21 +47,38 @@ public final class UpdateOperator extends WritingOperator {
     this.references =
         new ReferenceWatch(
             table, plan.references(), plan.referenced(), plan.duties().keys(), context);
-    if (context.data().isReadCommitted()
-        && input instanceof PointGetOperator byKey
-        && mayCheckTwice(plan)) {
-      // PostgreSQL refuses a new row before it waits for the old one.
+    if (context.data().isReadCommitted() && input instanceof PointGetOperator byKey) {
+      lookBeforeLocking(plan, byKey);
+    }
+  }
+
+  /// PostgreSQL computes the new row first. So it refuses a bad one without a wait, and knows which
+  /// lock it needs.
+  private void lookBeforeLocking(Update plan, PointGetOperator byKey) {
+    boolean assignsKey =
+        leaving.anyKeyColumn(i ->
+            !(plan.row().get(i) instanceof Expression.Column kept && kept.index() == i)
+                && !table.columns().get(i).hidden());
+    if (!plan.checks().isEmpty() && mayComputeTwice(plan)) {
       byKey.beforeWait(old -> {
         if (old.size() > 0) {
           constraints.test(generated.fill(assigned(old)));
         }
       });
     }
+    if (assignsKey && mayComputeTwice(plan)) {
+      byKey.lockFullyIf(old -> old.size() > 0 && changesKey(old));
+    }
   }
 
-  private boolean mayCheckTwice(Update plan) {
-    return !plan.checks().isEmpty()
-        && !triggers.fireBeforeRows()
+  private boolean changesKey(Batch old) {
+    Batch now = generated.fill(assigned(old));
+    return leaving.anyKeyColumn(
+        i -> !table.columns().get(i).hidden() && !Objects.deepEquals(old.get(0, i), now.get(0, i)));
+  }
+
+  private boolean mayComputeTwice(Update plan) {
+    return !triggers.fireBeforeRows()
         && !rowByRow
         && plan.input() instanceof PhysicalPlan.PointGet get
         && Each.all(plan.checks(), it -> it.query() == null)

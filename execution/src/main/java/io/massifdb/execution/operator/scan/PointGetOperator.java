@@ -9,6 +9,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ public final class PointGetOperator implements Operator {
   private List<Key> keys = List.of();
   private int next;
   private @Nullable Consumer<Batch> beforeWait;
+  private @Nullable Predicate<Batch> changesKey;
 
   public PointGetOperator(
       PointGet plan, int batchRows, DataAccess data, EvaluationContext context) {
@@ -147,7 +150,34 @@ public final class PointGetOperator implements Operator {
     beforeWait = test;
   }
 
+  /// A row that `test` accepts is locked FOR UPDATE, and holds no weaker lock while it waits for
+  /// that: who shares its key may go on to update it.
+  public void lockFullyIf(Predicate<Batch> test) {
+    changesKey = test;
+  }
+
   private List<@Nullable KeyValue> follow(List<Key> chunk) {
+    Predicate<Batch> test = changesKey;
+    if (test == null || chunk.size() != 1) {
+      return followAsPlanned(chunk);
+    }
+    DataAccess.Claims claims = data.claims();
+    List<@Nullable KeyValue> rows = followAsPlanned(chunk);
+    KeyValue row = rows.getFirst();
+    if (row != null
+        && row.key().equals(chunk.getFirst())
+        && test.test(entries.run(chunk, List.of(requireNonNull(row.value())), context))) {
+      try {
+        var _ = data.check(chunk, new Locking(LockStrength.EXCLUSIVE, WaitPolicy.NO_WAIT));
+      } catch (LockNotAvailableException _) {
+        claims.giveBackAll();
+        return data.followRows(chunk, Locking.EXCLUSIVE, /* searched= */ false);
+      }
+    }
+    return rows;
+  }
+
+  private List<@Nullable KeyValue> followAsPlanned(List<Key> chunk) {
     Consumer<Batch> test = beforeWait;
     if (test != null && chunk.size() == 1) {
       try {
