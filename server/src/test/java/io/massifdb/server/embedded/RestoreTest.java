@@ -1,9 +1,5 @@
 package io.massifdb.server.embedded;
 
-import java.util.HexFormat;
-
-import io.massifdb.expression.codec.KeyCodec;
-
 import static io.massifdb.server.embedded.TestCluster.rows;
 import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +17,7 @@ import io.massifdb.ddl.backup.Manifest;
 import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.job.JobStatus;
 import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -47,6 +44,7 @@ import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

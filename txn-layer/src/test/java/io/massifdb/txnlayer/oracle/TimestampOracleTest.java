@@ -2,9 +2,8 @@ package io.massifdb.txnlayer.oracle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
-
 import io.massifdb.kvapi.Timestamp;
+import org.junit.jupiter.api.Test;
 
 class TimestampOracleTest {
   @Test
