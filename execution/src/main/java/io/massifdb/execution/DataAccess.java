@@ -18,6 +18,7 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -164,6 +165,9 @@ public interface DataAccess {
   /// See [Transaction#moved]. An access that wraps another must pass it on.
   default void moved(Key from, RowFate fate) {}
 
+  /// See [Transaction#touched].
+  default void touched(Key key) {}
+
   /// Writes or, with null, deletes the entry of a secondary index. The write of its row validates
   /// it, so a version that the build of the index has added meanwhile is no conflict.
   default void writeEntry(Key key, byte @Nullable [] value) {
@@ -185,6 +189,11 @@ public interface DataAccess {
     }
 
     default void giveBackAll() {}
+
+    /// See [Transaction#upgradeLocks].
+    default boolean upgrade(List<Key> rows, Set<Key> leaving) {
+      return true;
+    }
 
     default void giveBackUnwritten(List<Key> keys) {}
   }

@@ -26,6 +26,7 @@ import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A transaction as the operators see it.
@@ -263,6 +264,11 @@ public record TransactionAccess(
   }
 
   @Override
+  public void touched(Key key) {
+    transaction.touched(key);
+  }
+
+  @Override
   public void writeEntry(Key key, byte @Nullable [] value) {
     if (value == null) {
       transaction.delete(key, null);
@@ -285,6 +291,11 @@ public record TransactionAccess(
     @Override
     public void giveBackAll() {
       transaction.unlockSince(step);
+    }
+
+    @Override
+    public boolean upgrade(List<Key> rows, Set<Key> leaving) {
+      return transaction.upgradeLocks(rows, leaving, step);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -440,6 +441,18 @@ final class BufferedTransaction implements Transaction {
   @Override
   public void moved(Key from, RowFate fate) {
     state.left.add(from, fate);
+    limitBuffer();
+  }
+
+  @Override
+  public void touched(Key key) {
+    state.held.changes(key);
+  }
+
+  @Override
+  public boolean upgradeLocks(List<Key> rows, Set<Key> leaving, long step) {
+    return !state.hasConditionalLocks
+        || state.atPresent(() -> new LockUpgrade(this, state, leaving, step).run(rows));
   }
 
   private void beforeWrite(Key key) {
@@ -519,6 +532,7 @@ final class BufferedTransaction implements Transaction {
         state.writeThrough.abandon();
         state.failIfCancelled();
       }
+      state.left.leaveTraces();
       return committer.commit();
     } catch (RuntimeException e) {
       speculative.end(true);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -41,16 +42,14 @@ final class HeldLocks {
   /** From this step on, the lists are incomplete. */
   private long fullSince = Long.MAX_VALUE;
 
-  /** The explicitly locked rows that are written or about to be, and their steps. */
-  private final Map<Key, Long> changed = new ConcurrentSkipListMap<>();
-
-  private final List<Key> changedInOrder = new ArrayList<>();
-
-  /** The rows that the running statement has locked in order to write them, at READ COMMITTED. */
-  private final List<Key> toWrite = new ArrayList<>();
-
-  /** Those that an earlier statement has left unwritten, as after a failed second test. */
+  /** The locked rows that no statement has written or is about to write. */
   private final Set<Key> unwritten = ConcurrentHashMap.newKeySet();
+
+  /** The keys that have left {@link #unwritten}, by their steps. A savepoint brings them back. */
+  private final NavigableMap<Long, Key> undoLog = new TreeMap<>();
+
+  /** The rows that the running statement has locked and has yet to write, at READ COMMITTED. */
+  private final Set<Key> toWrite = new HashSet<>();
 
   /** {@code explicit}: a query has taken this lock, or a weaker one. */
   private record Grant(
@@ -75,6 +74,8 @@ final class HeldLocks {
 
   void granted(Key key, LockStrength strength) {
     long step = state.nextStep();
+    boolean forWrite = strength.isExclusive() && !state.locksExplicitly;
+    boolean first = false;
     if (lists(key, step) && !holds(key, strength)) {
       if (granted.isEmpty()) {
         state.gateway.registry().registerLocks(state.id(), this);
@@ -89,40 +90,37 @@ final class HeldLocks {
               weaker == null ? state.snapshot() : weaker.since,
               state.locksExplicitly || (weaker != null && weaker.explicit),
               weaker));
-      if (weaker != null && !weaker.explicit && weaker.strength.isExclusive()) {
-        changes(key);
-      }
+      first = weaker == null;
     }
-    if (strength.isExclusive() && !state.locksExplicitly) {
+    if (forWrite && (first || unwritten.contains(key))) {
       changes(key);
       if (state.isolation == IsolationLevel.READ_COMMITTED
-          && toWrite.size() + unwritten.size() < TransactionState.EXACT_ROWS_MAX) {
+          && toWrite.size() < TransactionState.EXACT_ROWS_MAX) {
         toWrite.add(key);
       }
+    } else if (first && !isBuffered(key)) {
+      unwritten.add(key);
     }
   }
 
   void statementEnded() {
     if (!toWrite.isEmpty() && !state.writeThrough.hasBegun()) {
-      toWrite.stream().filter(key -> !isBuffered(key)).forEach(unwritten::add);
+      toWrite.stream()
+          .filter(key -> granted.containsKey(key) && !isBuffered(key))
+          .forEach(unwritten::add);
     }
     toWrite.clear();
   }
 
   void changes(Key key) {
-    if (!unwritten.isEmpty()) {
-      unwritten.remove(key);
-    }
-    Grant grant = granted.get(key);
-    if (grant != null && grant.explicit && changed.putIfAbsent(key, state.nextStep()) == null) {
-      changedInOrder.add(key);
+    toWrite.remove(key);
+    if (!unwritten.isEmpty() && unwritten.remove(key)) {
+      undoLog.put(state.nextStep(), key);
     }
   }
 
   boolean isOnlyLocked(Key key) {
-    Grant grant = granted.get(key);
-    return grant != null
-        && ((grant.explicit && !changed.containsKey(key)) || unwritten.contains(key));
+    return unwritten.contains(key);
   }
 
   private boolean lists(Key key, long step) {
@@ -242,8 +240,8 @@ final class HeldLocks {
   void intentsAreLaid() {
     if (!replaced.isEmpty()) {
       replaced.forEach(granted::remove);
-      replaced.forEach(changed::remove);
-      changedInOrder.removeIf(replaced::contains);
+      replaced.forEach(unwritten::remove);
+      undoLog.values().removeIf(replaced::contains);
       asked.removeIf(it -> it.span.isPoint() && replaced.contains(it.span.start()));
       replaced.clear();
     }
@@ -255,10 +253,9 @@ final class HeldLocks {
     while (!asked.isEmpty() && asked.getLast().step > step) {
       undo(asked.removeLast(), step, releases);
     }
-    while (!changedInOrder.isEmpty()
-        && changed.getOrDefault(changedInOrder.getLast(), step) > step) {
-      changed.remove(changedInOrder.removeLast());
-    }
+    Map<Long, Key> undone = undoLog.tailMap(step, false);
+    undone.values().stream().filter(granted::containsKey).forEach(unwritten::add);
+    undone.clear();
     if (fullSince > step) {
       fullSince = Long.MAX_VALUE;
     }
@@ -295,6 +292,7 @@ final class HeldLocks {
     }
     if (grant == null) {
       granted.remove(key);
+      unwritten.remove(key);
     } else {
       granted.put(key, grant);
     }
@@ -318,6 +316,27 @@ final class HeldLocks {
         releases.add(release(KeySpan.of(key)));
       } else {
         state.locked.remove(key, KeySpan.of(key));
+      }
+    }
+    send(releases);
+  }
+
+  /** Takes back the locks for an update that unwritten rows got after the step. */
+  void withdraw(List<Key> keys, long step) {
+    Set<Request> releases = new LinkedHashSet<>();
+    for (Key key : keys) {
+      Grant grant = granted.get(key);
+      if (grant != null
+          && grant.step > step
+          && grant.strength == LockStrength.NO_KEY_EXCLUSIVE
+          && fullSince == Long.MAX_VALUE
+          && !isBuffered(key)
+          && !state.writeThrough.mayHaveLaid(key)) {
+        Grant kept = revert(key, grant.step - 1);
+        state.guards.forget(key, step);
+        releases.add(
+            new Request.ReleaseLocks(
+                KeySpan.of(key), true, kept == null ? LockStrength.NONE : kept.strength));
       }
     }
     send(releases);

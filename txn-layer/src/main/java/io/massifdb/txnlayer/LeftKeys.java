@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * How a transaction has taken rows from their keys. Its commit tells the ranges, for statements at
@@ -23,9 +24,27 @@ final class LeftKeys {
   }
 
   void add(Key key, RowFate fate) {
+    if (!TransactionState.isOfTable(key)) {
+      return;
+    }
     // A write that was sent ahead cannot know the last fate of its row, so it tells none.
-    if (!state.writeThrough.hasBegun() && TransactionState.isOfTable(key)) {
+    if (state.writeThrough.hasBegun()) {
+      trace(key, fate);
+    } else {
       events.add(new Event(key, fate, state.buffer.position()));
+    }
+  }
+
+  /** Call it before the commit. A row that has returned to its key by then needs no trace. */
+  void leaveTraces() {
+    if (!events.isEmpty()) {
+      new TreeMap<>(fates()).forEach(this::trace);
+    }
+  }
+
+  private void trace(Key key, RowFate fate) {
+    if (fate != RowFate.Gone.DELETED) {
+      state.buffer.put(MoveTraces.of(key), null, null);
     }
   }
 

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
@@ -57,12 +58,28 @@ final class PointReads {
   List<Boolean> arePresent(List<Key> keys) {
     LockStrength lock = state.presenceLock(keys.size());
     Spec spec = new Spec(lock, WaitPolicy.WAIT, true, true);
+    Timestamp begun = state.readsPresent ? state.snapshot() : null;
     List<byte @Nullable []> values = get(keys, spec);
-    if (state.readsPresent && values.contains(null)) {
+    if (begun != null && values.contains(null)) {
+      if (state.hasConditionalLocks && state.snapshot().isAfter(begun)) {
+        requireSamePartition(keys.get(values.indexOf(null)), begun);
+      }
       state.advancePresent(); // the parent may have come since the statement began
       values = get(keys, spec);
     }
     return values.stream().map(Objects::nonNull).toList();
+  }
+
+  /** A parent that went to another partition during the check is a conflict, not a violation. */
+  private void requireSamePartition(Key missing, Timestamp since) {
+    Request get =
+        new Request.Get(
+            missing, LockStrength.KEY_SHARED, WaitPolicy.WAIT, LockCondition.IF_SAME_ROW);
+    if (gets.send(state.header(Integer.MAX_VALUE).at(since), List.of(get)).getFirst().answer()
+            instanceof Answer.Outdated outdated
+        && outdated.departures().getFirst().fate() == RowFate.Gone.TO_OTHER_PARTITION) {
+      throw new RowMovedException();
+    }
   }
 
   List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy) {
@@ -91,30 +108,27 @@ final class PointReads {
     departures.clear();
     List<Integer> outdated =
         open.isEmpty() ? open : round(keys, open, values, state.statementStart, spec, true);
+    if (outdated.isEmpty()) {
+      return KeyValue.ofPresent(keys, Arrays.asList(values));
+    }
+    RowFollower follower = new RowFollower(state, mover, spec.lock(), waitPolicy, searched);
     List<Key> present = new ArrayList<>(keys);
     List<Integer> changed = new ArrayList<>();
     for (int i : outdated) {
-      Departure departure = departures.get(keys.get(i));
-      Key key =
-          departure == null
-              ? keys.get(i)
-              : new RowFollower(state, mover).follow(departure, spec.lock(), waitPolicy, searched);
+      Key key = follower.follow(keys.get(i), departures.get(keys.get(i)));
       if (key != null) {
         present.set(i, key);
         changed.add(i);
       }
     }
+    follower.finish();
     if (!changed.isEmpty()) {
-      state.advancePresent();
       Spec locked = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
       List<byte @Nullable []> newest =
           state.atPresent(() -> get(changed.stream().map(present::get).toList(), locked));
       // An older node does not tell of departures.
-      if (searched
-          && waitPolicy != WaitPolicy.SKIP_LOCKED
-          && newest.contains(null)
-          && state.mayRestart.getAsBoolean()) {
-        throw mover.conflict();
+      if (newest.contains(null)) {
+        follower.vanished();
       }
       for (int i = 0; i < changed.size(); i++) {
         values[changed.get(i)] = newest.get(i);

@@ -160,13 +160,10 @@ final class RangeScanCursor implements ScanCursor {
     page.departures().forEach(it -> departures.put(it.key(), it));
     // Several spans are read in key order only.
     List<List<Key>> runs = new ArrayList<>();
+    RowFollower follower =
+        new RowFollower(state, mover, spec.lock(), spec.waitPolicy(), /* searched= */ true);
     for (Key found : page.rows()) {
-      Departure departure = departures.get(found);
-      Key key =
-          departure == null
-              ? found
-              : new RowFollower(state, mover)
-                  .follow(departure, spec.lock(), spec.waitPolicy(), /* searched= */ true);
+      Key key = follower.follow(found, departures.get(found));
       if (key != null && spec.spans().contains(key)) {
         if (runs.isEmpty() || runs.getLast().getLast().compareTo(key) >= 0) {
           runs.add(new ArrayList<>());
@@ -174,7 +171,7 @@ final class RangeScanCursor implements ScanCursor {
         runs.getLast().add(key);
       }
     }
-    state.advancePresent();
+    follower.finish();
     runs.forEach(run ->
         retests.add(new RangeScanCursor(state, mover, behind, speculative, spec.ofRows(run))));
   }

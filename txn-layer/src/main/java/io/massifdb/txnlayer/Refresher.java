@@ -89,6 +89,11 @@ final class Refresher {
     return requests.isEmpty() || send(requests, to, 0, null, new TreeMap<>());
   }
 
+  /** Whether all the refreshes pass, which need not be of reads of this transaction. */
+  boolean pass(List<Request> refreshes, Timestamp latest) {
+    return refreshes.isEmpty() || send(refreshes, latest, 0, state.cancellation, new TreeMap<>());
+  }
+
   private List<Key> missing(List<Key> keys, Timestamp at, int position) {
     Map<Key, byte @Nullable []> rows = new HashMap<>();
     List<Request> gets = keys.stream().<Request>map(Request.Get::new).toList();

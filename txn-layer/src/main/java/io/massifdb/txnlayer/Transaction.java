@@ -15,6 +15,7 @@ import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -263,6 +264,18 @@ public interface Transaction {
 
   /** The row that the running statement has deleted under the key lives on elsewhere. */
   void moved(Key from, RowFate fate);
+
+  /** An update has left the locked row as it was. Others wait for it as for a written one. */
+  void touched(Key key);
+
+  /**
+   * At READ COMMITTED, makes the locks of the {@code leaving} rows exclusive. While it waits for
+   * one, it does without the locks that this row and the later ones got after the step.
+   *
+   * @param rows locked for an update, in the order of the statement
+   * @return false if one of the rows has changed meanwhile
+   */
+  boolean upgradeLocks(List<Key> rows, Set<Key> leaving, long step);
 
   /** True when something was written and not rolled back. */
   boolean hasWrites();

@@ -4,6 +4,10 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.spill.KeySet;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,6 +59,27 @@ public final class ChangedRows implements AutoCloseable {
               context.evaluation()::checkCancelled);
     }
     keys.add(table.primary().key(row));
+  }
+
+  /// As [#add], for a row that the statement has stored in this form.
+  void addVersion(TableLayout table, @Nullable Object[] row) {
+    add(table, row);
+    if (keys != null && tracks(table) && context.data().isReadCommitted()) {
+      keys.add(version(table, row));
+    }
+  }
+
+  /// Known only at READ COMMITTED.
+  boolean containsVersion(TableLayout table, @Nullable Object[] row) {
+    return keys != null && keys.contains(version(table, row));
+  }
+
+  private static Key version(TableLayout table, @Nullable Object[] row) {
+    return Keys.append(
+        table.primary().key(row),
+        ByteBuffer.allocate(Integer.BYTES)
+            .putInt(Arrays.hashCode(table.primary().value(row)))
+            .array());
   }
 
   boolean contains(TableLayout table, @Nullable Object[] row) {

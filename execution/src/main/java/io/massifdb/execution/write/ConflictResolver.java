@@ -125,7 +125,7 @@ final class ConflictResolver {
       @Nullable Object[] present = holders.of(row);
       @Nullable Object[] result = present == null ? insert(row) : update(present, row);
       if (result != null) {
-        changed.add(table, result);
+        changed.addVersion(table, result);
         holders.add(result);
         written.accept(pair(result, present), from + i);
         context

@@ -32,7 +32,8 @@ public final class DeleteOperator extends WritingOperator {
 
   @Override
   void write(RowSpool rows) {
-    targets.forEach(rows, triggers.fireBeforeRows() ? this::deleteOneByOne : this::delete);
+    targets.forEach(
+        rows, "deleted", triggers.fireBeforeRows() ? this::deleteOneByOne : this::delete);
   }
 
   private void deleteOneByOne(Batch batch) {

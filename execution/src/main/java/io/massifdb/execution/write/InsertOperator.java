@@ -156,7 +156,7 @@ public final class InsertOperator extends WritingOperator {
       @Nullable Object[] inserted = rows.row(i);
       writer.insert(inserted);
       references.written(null, inserted);
-      changed.add(table, inserted);
+      changed.addVersion(table, inserted);
       if (rowByRow) {
         writer.flush(); // A function in the WHEN of the trigger sees the row.
       }

@@ -5,13 +5,13 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.RowFate;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.ReferencedKey;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Locks exclusively the keys that a statement takes away, so that it waits for those who hold them
@@ -40,15 +40,18 @@ final class LeavingKeys {
         data.isReadCommitted()
             ? Each.filter(table.secondaries(), it -> it.unique() && it.state().isPublic())
             : List.of();
-    this.unique =
-        Each.filter(
-            table.indexes(), it -> it.unique() && it.state().isPublic() && it.condition() < 0);
+    this.unique = referable(table);
     this.referenced =
         Each.filter(
             unique,
             index ->
                 !index.primary()
                     && Each.any(references, key -> key.columns().containsAll(index.keyOrdinals())));
+  }
+
+  static List<IndexLayout> referable(TableLayout table) {
+    return Each.filter(
+        table.indexes(), it -> it.unique() && it.state().isPublic() && it.condition() < 0);
   }
 
   void updated(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
@@ -68,14 +71,22 @@ final class LeavingKeys {
     }
   }
 
-  boolean anyKeyColumn(Predicate<Integer> test) {
-    return Each.any(unique, it -> Each.any(it.keyOrdinals(), test));
-  }
-
   /// A row that an update takes to another partition.
   void moved(@Nullable Object[] row) {
     keys.add(primary.key(row));
     referenced.forEach(index -> addEntry(index, row));
+  }
+
+  /// Tells those who wait for the row, or for a key of it, that it went to another partition.
+  void noteMoved(@Nullable Object[] row) {
+    data.moved(primary.key(row), RowFate.Gone.TO_OTHER_PARTITION);
+    for (IndexLayout index : referenced) {
+      if (index.mayConflict(row)) {
+        // A move begins as a deletion, which only a row notes by itself.
+        data.moved(index.key(row), RowFate.Gone.DELETED);
+        data.moved(index.key(row), RowFate.Gone.TO_OTHER_PARTITION);
+      }
+    }
   }
 
   /// The row itself is locked already.

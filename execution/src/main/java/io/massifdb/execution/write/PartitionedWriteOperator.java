@@ -13,7 +13,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.kvapi.RowFate;
 import io.massifdb.planner.plan.PartitionTarget;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
@@ -110,10 +109,43 @@ public final class PartitionedWriteOperator extends WritingOperator {
     }
   }
 
+  @Override
+  boolean findsKeyChanges() {
+    return plan.statement() instanceof Update
+        && context.data().isReadCommitted()
+        && KeyChanges.ownsLocks(plan.input());
+  }
+
+  @Override
+  void findKeyChanges(Batch input, KeyChanges changes) {
+    Batch pairs = beside(newRows(input), input);
+    // Until its BEFORE triggers have run, a row need not be fit to be routed.
+    boolean isFinal = Each.all(plan.targets(), it -> it.before() == null);
+    int[] targets = plan.moves() && isFinal ? router.targets(pairs) : null;
+    byLeaf(pairs, width, false)
+        .forEach((leaf, some) -> {
+          Update update = requireNonNull(plan.targets().get(leaf).update());
+          Batch old =
+              computed(
+                  new Expressions(
+                      requireNonNull(((PhysicalPlan.Compute) update.input()).projections())),
+                  some);
+          changes.add(
+              update.table(),
+              old,
+              computed(new Expressions(update.row()), old),
+              row -> targets != null && targets[row] != leaf);
+        });
+  }
+
   private Batch newRows(Batch input) {
+    return computed(newRow, input);
+  }
+
+  private Batch computed(Expressions values, Batch input) {
     return new Batch(
         input.rowCount(),
-        newRow.evaluate(input, context.evaluation()),
+        values.evaluate(input, context.evaluation()),
         input.selection(),
         input.size());
   }
@@ -268,31 +300,31 @@ public final class PartitionedWriteOperator extends WritingOperator {
             pairs.selection(),
             pairs.size());
     Expressions inLeaf = new Expressions(requireNonNull(target.insert()).row());
-    return new RowWrites(
-        new Batch(
-            old.rowCount(),
-            inLeaf.evaluate(old, context.evaluation()),
-            old.selection(),
-            old.size()));
+    return new RowWrites(computed(inLeaf, old));
   }
 
   private void noteMoved(PartitionTarget target, Batch pairs) {
     RowWrites rows = oldRows(target, pairs);
-    for (int i = 0; i < pairs.size(); i++) {
-      context
-          .data()
-          .moved(target.table().primary().key(rows.row(i)), RowFate.Gone.TO_OTHER_PARTITION);
-    }
+    LeavingKeys keys = leavingKeys(target);
+    IntStream.range(0, pairs.size()).forEach(i -> keys.noteMoved(rows.row(i)));
   }
 
   /// The rows were locked for an update, which admits those who refer to their keys.
   private void lockLeaving(PartitionTarget target, Batch pairs) {
     RowWrites rows = oldRows(target, pairs);
-    LeavingKeys keys =
-        new LeavingKeys(
-            target.table(), requireNonNull(target.update()).referenced(), context.data());
+    LeavingKeys keys = leavingKeys(target);
     IntStream.range(0, pairs.size()).forEach(i -> keys.moved(rows.row(i)));
     keys.lock();
+  }
+
+  private LeavingKeys leavingKeys(PartitionTarget target) {
+    return new LeavingKeys(
+        target.table(),
+        Stream.concat(
+                requireNonNull(target.update()).referenced().stream(),
+                requireNonNull(target.delete()).referenced().stream())
+            .toList(),
+        context.data());
   }
 
   private Batch moveIn(Update update, Batch pairs) {

@@ -232,6 +232,8 @@ final class RowWriter {
       byte[] value = index.value(newRow);
       if (!Arrays.equals(value, index.value(oldRow))) {
         write(index, index.key(newRow), value);
+      } else if (index.primary()) {
+        data.touched(index.key(newRow));
       }
     }
   }

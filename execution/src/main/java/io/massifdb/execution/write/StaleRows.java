@@ -55,16 +55,41 @@ final class StaleRows {
     for (int i = 0; i < keys.size(); i++) {
       byte[] value = values.get(i);
       if (value == null || !isSame(rows.get(i), keys.get(i), value)) {
-        throw new SqlException(
-                TRIGGERED_DATA_CHANGE_VIOLATION,
-                "tuple to be "
-                    + verb
-                    + " was already modified by an operation triggered by the current command")
-            .withHint(
-                "Consider using an AFTER trigger instead of a BEFORE trigger to propagate changes"
-                    + " to other rows.");
+        throw modified(verb);
       }
     }
+  }
+
+  /// A row that the statement has changed already is skipped. But if another transaction updated it
+  /// first, PostgreSQL follows it to its newest version, and refuses one that a function wrote.
+  void requireSkippable(@Nullable Object[] row, ChangedRows changed, String verb) {
+    if (!context.data().isReadCommitted() || !mayBeStale()) {
+      return;
+    }
+    Key key = table.primary().key(row);
+    byte[] value = context.data().check(List.of(key), Locking.TO_WRITE).getFirst();
+    if (value == null || isSame(row, key, value)) {
+      return;
+    }
+    @Nullable Object[] newest = new @Nullable Object[row.length];
+    table.primary().decode(key.bytes(), value, newest);
+    if (!changed.containsVersion(table, newest)) {
+      byte[] seen = context.data().get(key, Locking.NONE);
+      if (seen == null || !isSame(row, key, seen)) {
+        throw modified(verb);
+      }
+    }
+  }
+
+  private static SqlException modified(String verb) {
+    return new SqlException(
+            TRIGGERED_DATA_CHANGE_VIOLATION,
+            "tuple to be "
+                + verb
+                + " was already modified by an operation triggered by the current command")
+        .withHint(
+            "Consider using an AFTER trigger instead of a BEFORE trigger to propagate changes"
+                + " to other rows.");
   }
 
   private boolean isSame(@Nullable Object[] old, Key key, byte[] value) {

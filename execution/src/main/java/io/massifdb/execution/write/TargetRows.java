@@ -38,17 +38,19 @@ public final class TargetRows {
   }
 
   /// Rows in memory come as one batch in their order. Rows on disk come in the order of the key.
-  void forEach(RowSpool input, Consumer<Batch> action) {
-    forEachOnce(input, changed.tracks(table) ? batch -> action.accept(claim(batch)) : action);
+  ///
+  /// @param verb `updated` or `deleted`
+  void forEach(RowSpool input, String verb, Consumer<Batch> action) {
+    forEachOnce(input, changed.tracks(table) ? batch -> action.accept(claim(batch, verb)) : action);
   }
 
   /// Records the new form of an updated row.
   void noteChanged(@Nullable Object[] row) {
-    changed.add(table, row);
+    changed.addVersion(table, row);
   }
 
   /// Returns the rows that the statement has not changed yet, and records them as changed.
-  private Batch claim(Batch batch) {
+  private Batch claim(Batch batch, String verb) {
     int[] selection = new int[batch.size()];
     int count = 0;
     RowWrites rows = new RowWrites(batch);
@@ -59,6 +61,8 @@ public final class TargetRows {
         selection[count++] = batch.row(i);
       } else if (inMerge) {
         throw MergeTargets.affectedTwice();
+      } else {
+        new StaleRows(table, context).requireSkippable(row, changed, verb);
       }
     }
     return batch.select(selection, count);

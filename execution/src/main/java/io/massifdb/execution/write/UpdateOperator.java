@@ -17,7 +17,6 @@ import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +31,7 @@ public final class UpdateOperator extends WritingOperator {
   private final ReferenceWatch references;
   private final TargetRows targets;
   private final StaleRows stale;
+  private final boolean findsKeyChanges;
 
   public UpdateOperator(Update plan, Operator input, TargetRows targets, ExecutionContext context) {
     super(plan, input, plan.returning(), context);
@@ -47,34 +47,38 @@ public final class UpdateOperator extends WritingOperator {
     this.references =
         new ReferenceWatch(
             table, plan.references(), plan.referenced(), plan.duties().keys(), context);
-    if (context.data().isReadCommitted() && input instanceof PointGetOperator byKey) {
-      lookBeforeLocking(plan, byKey);
+    boolean readCommitted = context.data().isReadCommitted();
+    this.findsKeyChanges =
+        readCommitted && KeyChanges.assignsKey(plan) && KeyChanges.ownsLocks(plan.input());
+    if (readCommitted && rowByRow && input instanceof PointGetOperator byKey) {
+      byKey.keepSnapshot(); // StaleRows must be able to tell that another has updated the row.
     }
-  }
-
-  /// PostgreSQL computes the new row first. So it refuses a bad one without a wait, and knows which
-  /// lock it needs.
-  private void lookBeforeLocking(Update plan, PointGetOperator byKey) {
-    boolean assignsKey =
-        leaving.anyKeyColumn(i ->
-            !(plan.row().get(i) instanceof Expression.Column kept && kept.index() == i)
-                && !table.columns().get(i).hidden());
-    if (!plan.checks().isEmpty() && mayComputeTwice(plan)) {
+    if (readCommitted
+        && input instanceof PointGetOperator byKey
+        && !plan.checks().isEmpty()
+        && mayComputeTwice(plan)) {
+      // PostgreSQL computes the new row first, so it refuses a bad one without a wait.
       byKey.beforeWait(old -> {
         if (old.size() > 0) {
           constraints.test(generated.fill(assigned(old)));
         }
       });
     }
-    if (assignsKey && mayComputeTwice(plan)) {
-      byKey.lockFullyIf(old -> old.size() > 0 && changesKey(old));
-    }
   }
 
-  private boolean changesKey(Batch old) {
-    Batch now = generated.fill(assigned(old));
-    return leaving.anyKeyColumn(
-        i -> !table.columns().get(i).hidden() && !Objects.deepEquals(old.get(0, i), now.get(0, i)));
+  @Override
+  boolean findsKeyChanges() {
+    return findsKeyChanges;
+  }
+
+  @Override
+  void findKeyChanges(Batch old, KeyChanges changes) {
+    // A generated value could fail for a row that a trigger will mend.
+    changes.add(
+        table,
+        old,
+        triggers.fireBeforeRows() ? assigned(old) : generated.fill(assigned(old)),
+        _ -> false);
   }
 
   private boolean mayComputeTwice(Update plan) {
@@ -99,6 +103,7 @@ public final class UpdateOperator extends WritingOperator {
     if (!rows.isOnDisk() && !triggers.fireBeforeRows()) {
       targets.forEach(
           rows,
+          "updated",
           old -> {
             if (old.size() > 0) {
               Batch pairs = removeOld(old, assigned(old));
@@ -113,9 +118,9 @@ public final class UpdateOperator extends WritingOperator {
     types.addAll(rows.types());
     try (RowSpool pairs = new RowSpool(types, context)) {
       if (triggers.fireBeforeRows()) {
-        targets.forEach(rows, old -> updateOneByOne(old, rows.types(), pairs));
+        targets.forEach(rows, "updated", old -> updateOneByOne(old, rows.types(), pairs));
       } else {
-        targets.forEach(rows, old -> pairs.append(removeOld(old, assigned(old))));
+        targets.forEach(rows, "updated", old -> pairs.append(removeOld(old, assigned(old))));
         pairs.forEach(batch -> addNew(batch, false));
       }
       if (references.hasChecks()) {

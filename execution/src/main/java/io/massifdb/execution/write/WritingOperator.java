@@ -2,6 +2,7 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
@@ -64,6 +65,13 @@ abstract class WritingOperator implements MutationOperator {
 
   /// Writes what the input rows ask for.
   abstract void write(RowSpool rows);
+
+  /// Whether [#findKeyChanges] is to see the input before anything is written.
+  boolean findsKeyChanges() {
+    return false;
+  }
+
+  void findKeyChanges(Batch rows, KeyChanges changes) {}
 
   /// Returns the checks to make before a row is written. A function in the CHECK OPTION of a view
   /// sees the row itself, so [#returnRows] makes those checks.
@@ -175,11 +183,27 @@ abstract class WritingOperator implements MutationOperator {
   private void writeAll() {
     done = true;
     triggers.begin();
-    try (RowSpool rows = new RowSpool(inputTypes, context)) {
-      rows.drain(input);
-      write(rows);
+    DataAccess.Claims sinceInput = findsKeyChanges() ? context.data().claims() : null;
+    for (boolean current = false; !current; ) {
+      try (RowSpool rows = new RowSpool(inputTypes, context)) {
+        rows.drain(input);
+        current = sinceInput == null || rows.isOnDisk() || keyChanges(rows).lock(sinceInput);
+        if (current) {
+          write(rows);
+        }
+      }
     }
     triggers.end();
+  }
+
+  private KeyChanges keyChanges(RowSpool rows) {
+    KeyChanges changes = new KeyChanges();
+    rows.forEach(batch -> {
+      if (batch.size() > 0) {
+        findKeyChanges(batch, changes);
+      }
+    });
+    return changes;
   }
 
   private void writeRows() {

@@ -46,6 +46,7 @@ class ReadCommittedTest {
     return Stream.of(
             scenariosOf("read-committed.txt"),
             scenariosOf("row-locks.txt"),
+            scenariosOf("key-changes.txt"),
             scenariosOf("second-tests.txt"))
         .flatMap(it -> it);
   }

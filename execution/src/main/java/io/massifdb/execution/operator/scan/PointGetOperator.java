@@ -9,7 +9,6 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +33,7 @@ public final class PointGetOperator implements Operator {
   private List<Key> keys = List.of();
   private int next;
   private @Nullable Consumer<Batch> beforeWait;
-  private @Nullable Predicate<Batch> changesKey;
+  private boolean keepsSnapshot;
 
   public PointGetOperator(
       PointGet plan, int batchRows, DataAccess data, EvaluationContext context) {
@@ -148,50 +146,30 @@ public final class PointGetOperator implements Operator {
   /// If a row has to be awaited, `test` first gets it as the snapshot has it.
   public void beforeWait(Consumer<Batch> test) {
     beforeWait = test;
+    keepSnapshot();
   }
 
-  /// A row that `test` accepts is locked FOR UPDATE, and holds no weaker lock while it waits for
-  /// that: who shares its key may go on to update it.
-  public void lockFullyIf(Predicate<Batch> test) {
-    changesKey = test;
+  /// Asks without waiting first. That keeps the commit of a row's holder out of the snapshot.
+  public void keepSnapshot() {
+    keepsSnapshot = true;
   }
 
   private List<@Nullable KeyValue> follow(List<Key> chunk) {
-    Predicate<Batch> test = changesKey;
-    if (test == null || chunk.size() != 1) {
-      return followAsPlanned(chunk);
-    }
-    DataAccess.Claims claims = data.claims();
-    List<@Nullable KeyValue> rows = followAsPlanned(chunk);
-    KeyValue row = rows.getFirst();
-    if (row != null
-        && row.key().equals(chunk.getFirst())
-        && test.test(entries.run(chunk, List.of(requireNonNull(row.value())), context))) {
-      try {
-        var _ = data.check(chunk, new Locking(LockStrength.EXCLUSIVE, WaitPolicy.NO_WAIT));
-      } catch (LockNotAvailableException _) {
-        claims.giveBackAll();
-        return data.followRows(chunk, Locking.EXCLUSIVE, /* searched= */ false);
-      }
-    }
-    return rows;
-  }
-
-  private List<@Nullable KeyValue> followAsPlanned(List<Key> chunk) {
+    boolean searched = keys.size() > 1;
     Consumer<Batch> test = beforeWait;
-    if (test != null && chunk.size() == 1) {
+    if (keepsSnapshot && chunk.size() == 1) {
       try {
         return data.followRows(
-            chunk,
-            new Locking(plan.locking().strength(), WaitPolicy.NO_WAIT),
-            /* searched= */ false);
+            chunk, new Locking(plan.locking().strength(), WaitPolicy.NO_WAIT), searched);
       } catch (LockNotAvailableException _) {
-        List<Key> present = new ArrayList<>();
-        List<byte[]> seen = present(chunk, data.getAll(chunk, Locking.NONE), present);
-        test.accept(entries.run(present, seen, context));
+        if (test != null) {
+          List<Key> present = new ArrayList<>();
+          List<byte[]> seen = present(chunk, data.getAll(chunk, Locking.NONE), present);
+          test.accept(entries.run(present, seen, context));
+        }
       }
     }
-    return data.followRows(chunk, plan.locking(), /* searched= */ false);
+    return data.followRows(chunk, plan.locking(), searched);
   }
 
   private Batch fetch(List<Key> chunk) {
