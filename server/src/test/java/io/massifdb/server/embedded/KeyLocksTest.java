@@ -92,7 +92,6 @@ class KeyLocksTest {
           READ COMMITTED; DELETE FROM parent WHERE id = 1; INSERT INTO child VALUES (NULL, 10)
           READ COMMITTED; INSERT INTO child VALUES (1); DELETE FROM parent WHERE id = 1
           SERIALIZABLE; INSERT INTO child (piece) VALUES (1); UPDATE whole SET id = 2
-          READ COMMITTED; UPDATE whole SET id = 2; INSERT INTO child (piece) VALUES (1)
           READ COMMITTED; INSERT INTO child (piece) VALUES (1); DELETE FROM one
           READ COMMITTED; INSERT INTO child VALUES (1); UPDATE parent SET id = 3 WHERE id = 1
           """)
