@@ -64,8 +64,8 @@ public final class Cascades {
     boolean owned = before instanceof SequenceDescriptor sequence && sequence.ownerTableId() != 0;
     boolean withParent =
         before instanceof TableDescriptor table
-            && table.isPartition()
-            && after.relation(table.partitioning().parentId()).isEmpty();
+            && table.partitioning().boundingId() != 0
+            && after.relation(table.partitioning().boundingId()).isEmpty();
     if (left == null && before instanceof RoutineDescriptor) {
       gone.add(Dependencies.describe(before));
     } else if (left == null && !owned && !withParent) {

@@ -70,7 +70,7 @@ public final class Dependencies {
 
   private static List<TableDescriptor> tree(Relation relation, CatalogSnapshot catalog) {
     return relation instanceof TableDescriptor table
-        ? PartitionTree.subtree(catalog, table)
+        ? PartitionTree.subtreeWithLeaving(catalog, table)
         : List.of();
   }
 

@@ -55,7 +55,7 @@ public enum FormatFeature {
   DESCRIPTOR_OWNERS_BY_ID(8),
   /// An index keeps the names of its columns when the table's columns are renamed.
   INDEX_COLUMN_NAMES(8),
-  /// Any field of a descriptor with a number from 2000 on.
+  /// Any field of a descriptor with a number from 2000 to 2999.
   DESCRIPTOR_FIELDS_FROM_2000(8),
 
   /// Row locks that depend on whether the row exists, and that are weakened again.
@@ -69,7 +69,11 @@ public enum FormatFeature {
   LOCK_QUEUES(9),
 
   /// A transaction with many row locks turns them into intents without values.
-  LOCK_INTENTS(10);
+  LOCK_INTENTS(10),
+
+  /// A partition whose DETACH CONCURRENTLY is pending, and any field of a descriptor with a number
+  /// from 3000 on.
+  PENDING_DETACH(11);
 
   private final int version;
 

@@ -134,21 +134,22 @@ class PartitionLocksTest {
       assertThat(s.c.outcome("INSERT INTO d1 VALUES (5, 5)")).startsWith("23503");
       assertThat(s.b.outcome("DELETE FROM t WHERE id = 3")).startsWith("23503");
       assertThat(detach.get()).isEqualTo("ok");
-      assertThat(s.a.outcome("ALTER TABLE d DETACH PARTITION d1 FINALIZE")).isEqualTo("ok");
+      assertThat(s.a.outcome("ALTER TABLE d DETACH PARTITION d1 FINALIZE")).startsWith("42P01");
     });
   }
 
   @Test
-  void anOlderTransactionDoesNotRelyOnTheBoundsOfADetachedChild() {
+  void aLeavingChildKeepsTheBoundsOnWhichOlderTransactionsRely() {
     play(() -> {
       s.a.run(
           "INSERT INTO t VALUES (11, 0), (50, 0)",
           "ALTER TABLE d ADD FOREIGN KEY (k) REFERENCES t");
       s.b.run("BEGIN ISOLATION LEVEL REPEATABLE READ", "TABLE d");
       Supplier<String> detach = s.a.start(DETACH);
-      s.c.run("INSERT INTO d1 VALUES (50, 0)");
-      assertThat(s.b.outcome("DELETE FROM t WHERE id = 50; COMMIT")).startsWith("40001");
+      assertThat(s.c.outcome("INSERT INTO d1 VALUES (50, 0)")).startsWith("23514");
+      s.b.run("DELETE FROM t WHERE id = 50", "COMMIT");
       assertThat(detach.get()).isEqualTo("ok");
+      assertThat(s.c.outcome("INSERT INTO d1 VALUES (50, 0)")).startsWith("23503");
     });
   }
 

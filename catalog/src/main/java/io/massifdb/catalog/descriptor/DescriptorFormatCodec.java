@@ -40,6 +40,9 @@ public final class DescriptorFormatCodec {
 
   /// Each format version numbers its fields and enum constants in a block of its own.
   private static FormatFeature ofNumber(int number) {
+    if (number >= 3000) {
+      return FormatFeature.PENDING_DETACH;
+    }
     if (number >= 2000) {
       return FormatFeature.DESCRIPTOR_FIELDS_FROM_2000;
     }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The place of a table in a tree of partitions. The bounds lie with the parent, so that its
@@ -14,13 +15,18 @@ import org.jspecify.annotations.Nullable;
 /// @param keyColumnIds of an expression the hidden generated column that computes it
 /// @param parentId 0 unless the table is a partition
 /// @param parentIndexes from the oid of an index to that of the parent's index which it is part of
+/// @param leaving the partition whose detach is pending; it is not among `partitions`
+/// @param leavesId the table from which this one's detach is pending, or 0
 public record Partitioning(
     @Nullable Strategy strategy,
     List<Integer> keyColumnIds,
     List<Partition> partitions,
     long parentId,
-    Map<Long, Long> parentIndexes) {
-  public static final Partitioning NONE = new Partitioning(null, List.of(), List.of(), 0, Map.of());
+    Map<Long, Long> parentIndexes,
+    @Nullable Partition leaving,
+    long leavesId) {
+  public static final Partitioning NONE =
+      new Partitioning(null, List.of(), List.of(), 0, Map.of(), null, 0);
 
   /// The hidden column of a partitioned table that tells in which partition a row lies.
   public static final String TABLE_OID = "........tableoid........";
@@ -44,11 +50,13 @@ public record Partitioning(
   }
 
   public Partitioning withKey(Strategy newStrategy, List<Integer> columnIds) {
-    return new Partitioning(newStrategy, columnIds, partitions, parentId, parentIndexes);
+    return new Partitioning(
+        newStrategy, columnIds, partitions, parentId, parentIndexes, leaving, leavesId);
   }
 
   public Partitioning withPartitions(List<Partition> others) {
-    return new Partitioning(strategy, keyColumnIds, others, parentId, parentIndexes);
+    return new Partitioning(
+        strategy, keyColumnIds, others, parentId, parentIndexes, leaving, leavesId);
   }
 
   public Partitioning withoutPartition(long tableId) {
@@ -57,11 +65,12 @@ public record Partitioning(
 
   /// None of the table's indexes is part of one of that parent's yet.
   public Partitioning withParent(long tableId) {
-    return new Partitioning(strategy, keyColumnIds, partitions, tableId, Map.of());
+    return new Partitioning(strategy, keyColumnIds, partitions, tableId, Map.of(), leaving, 0);
   }
 
   public Partitioning withParentIndexes(Map<Long, Long> others) {
-    return new Partitioning(strategy, keyColumnIds, partitions, parentId, others);
+    return new Partitioning(
+        strategy, keyColumnIds, partitions, parentId, others, leaving, leavesId);
   }
 
   /// Whether rows belong where they belong under the other.
@@ -70,10 +79,30 @@ public record Partitioning(
   }
 
   public PartitionBound boundOf(long tableId) {
-    return partitions.stream()
+    return Stream.concat(partitions.stream(), Stream.ofNullable(leaving))
         .filter(it -> it.tableId() == tableId)
         .findFirst()
         .orElseThrow()
         .bound();
+  }
+
+  public Partitioning withLeaving(@Nullable Partition other) {
+    return new Partitioning(
+        strategy, keyColumnIds, partitions, parentId, parentIndexes, other, leavesId);
+  }
+
+  /// The table is no partition any more, but keeps its bound until the detach is finalized.
+  public Partitioning leavingItsParent() {
+    return new Partitioning(
+        strategy, keyColumnIds, partitions, 0, parentIndexes, leaving, parentId);
+  }
+
+  public boolean isDetachPending() {
+    return leavesId != 0;
+  }
+
+  /// The parent, also while a detach from it is pending; 0 for none.
+  public long boundingId() {
+    return isDetachPending() ? leavesId : parentId;
   }
 }

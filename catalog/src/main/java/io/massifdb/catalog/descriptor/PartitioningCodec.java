@@ -16,7 +16,8 @@ final class PartitioningCodec {
     Partitions.Builder message =
         Partitions.newBuilder()
             .addAllKeyColumnIds(partitioning.keyColumnIds())
-            .setParentId(partitioning.parentId());
+            .setParentId(partitioning.parentId())
+            .setLeavesId(partitioning.leavesId());
     if (partitioning.strategy() != null) {
       message.setStrategy(Partitions.Strategy.valueOf(partitioning.strategy().name()));
     }
@@ -24,19 +25,25 @@ final class PartitioningCodec {
         .parentIndexes()
         .forEach(
             (own, parent) -> message.addParentIndexesBuilder().setOid(own).setParentOid(parent));
-    for (Partitioning.Partition partition : partitioning.partitions()) {
-      Partitions.Partition.Builder stored =
-          message.addPartitionsBuilder().setTableId(partition.tableId());
-      switch (partition.bound()) {
-        case PartitionBound.Default _ -> {}
-        case PartitionBound.In in -> stored.addAllValues(encode(in.values()));
-        case PartitionBound.Range range ->
-            stored.addAllFrom(encode(range.from())).addAllTo(encode(range.to()));
-        case PartitionBound.Hash hash ->
-            stored.setModulus(hash.modulus()).setRemainder(hash.remainder());
-      }
+    partitioning.partitions().forEach(it -> message.addPartitions(encode(it)));
+    if (partitioning.leaving() != null) {
+      message.setLeaving(encode(partitioning.leaving()));
     }
     return message.build();
+  }
+
+  private static Partitions.Partition encode(Partitioning.Partition partition) {
+    Partitions.Partition.Builder stored =
+        Partitions.Partition.newBuilder().setTableId(partition.tableId());
+    switch (partition.bound()) {
+      case PartitionBound.Default _ -> {}
+      case PartitionBound.In in -> stored.addAllValues(encode(in.values()));
+      case PartitionBound.Range range ->
+          stored.addAllFrom(encode(range.from())).addAllTo(encode(range.to()));
+      case PartitionBound.Hash hash ->
+          stored.setModulus(hash.modulus()).setRemainder(hash.remainder());
+    }
+    return stored.build();
   }
 
   private static List<Partitions.Value> encode(List<PartitionBound.Value> values) {
@@ -55,11 +62,15 @@ final class PartitioningCodec {
     return new Partitioning(
         message.hasStrategy() ? Partitioning.Strategy.valueOf(message.getStrategy().name()) : null,
         message.getKeyColumnIdsList(),
-        Each.map(
-            message.getPartitionsList(),
-            it -> new Partitioning.Partition(it.getTableId(), bound(it))),
+        Each.map(message.getPartitionsList(), PartitioningCodec::partition),
         message.getParentId(),
-        parentIndexes);
+        parentIndexes,
+        message.hasLeaving() ? partition(message.getLeaving()) : null,
+        message.getLeavesId());
+  }
+
+  private static Partitioning.Partition partition(Partitions.Partition stored) {
+    return new Partitioning.Partition(stored.getTableId(), bound(stored));
   }
 
   private static PartitionBound bound(Partitions.Partition stored) {

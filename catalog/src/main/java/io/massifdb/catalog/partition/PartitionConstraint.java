@@ -47,7 +47,9 @@ public final class PartitionConstraint {
   public static @Nullable String of(CatalogSnapshot catalog, TableDescriptor table) {
     List<String> all = new ArrayList<>();
     long child = table.id();
-    for (TableDescriptor parent : PartitionTree.ancestors(catalog, table)) {
+    for (TableDescriptor parent = PartitionTree.bounding(catalog, table);
+        parent != null;
+        parent = PartitionTree.bounding(catalog, parent)) {
       String own = new PartitionConstraint(parent, table).of(parent.partitioning().boundOf(child));
       if (own != null) {
         all.addFirst(own);

@@ -160,16 +160,39 @@ public final class PartitionTree {
                 part(child, index.oid()).filter(it -> isComplete(catalog, child, it)).isPresent());
   }
 
-  /// Whether a search through an ancestor for the values of these columns may prune the partition.
-  public static boolean isPrunedBy(
-      CatalogSnapshot catalog, TableDescriptor partition, List<Integer> columnIds) {
-    return Each.any(
-        ancestors(catalog, partition),
-        parent ->
-            Each.any(
-                parent.partitioning().keyColumnIds(),
-                id ->
-                    parent.column(id).hidden()
-                        || columnIds.containsAll(columnIds(parent, List.of(id), partition))));
+  /// The parent, also while a detach from it is pending.
+  public static @Nullable TableDescriptor bounding(CatalogSnapshot catalog, TableDescriptor table) {
+    long id = table.partitioning().boundingId();
+    return id == 0 ? null : catalog.table(id).orElse(null);
+  }
+
+  /// The partition whose detach from the table is pending.
+  public static Optional<TableDescriptor> leaving(CatalogSnapshot catalog, TableDescriptor table) {
+    return Optional.ofNullable(table.partitioning().leaving())
+        .flatMap(it -> catalog.table(it.tableId()));
+  }
+
+  /// As [#subtree], with the partitions whose detach is pending.
+  public static List<TableDescriptor> subtreeWithLeaving(
+      CatalogSnapshot catalog, TableDescriptor table) {
+    List<TableDescriptor> found = new ArrayList<>(List.of(table));
+    for (int i = 0; i < found.size(); i++) {
+      found.addAll(children(catalog, found.get(i)));
+      leaving(catalog, found.get(i)).ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /// Whether the foreign key of a leaving partition does the work of one of a former ancestor.
+  public static boolean isCopy(
+      TableDescriptor leaving, ForeignKey own, TableDescriptor ancestor, ForeignKey key) {
+    return own.referencedTableId() == key.referencedTableId()
+        && own.referencedColumnIds().equals(key.referencedColumnIds())
+        && own.onDelete() == key.onDelete()
+        && own.onUpdate() == key.onUpdate()
+        && own.timing() == key.timing()
+        && own.matchFull() == key.matchFull()
+        && Each.map(own.columnIds(), id -> leaving.column(id).name())
+            .equals(Each.map(key.columnIds(), id -> ancestor.column(id).name()));
   }
 }

@@ -52,6 +52,7 @@ final class Attachments {
     }
     TableDescriptor table = context.table(action.name());
     context.requireOwner(table);
+    PendingDetach.requireNone(table);
     if (table.isPartition() || table.isMaterializedView()) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE,
@@ -85,7 +86,8 @@ final class Attachments {
       PartitionClauses.Bound written,
       DdlContext context) {
     PartitionScheme scheme = PartitionScheme.of(parent);
-    PartitionBound bound = new BoundDefinition(parent, table.name(), context).of(written);
+    PartitionBound bound =
+        new BoundDefinition(PendingDetach.withAllBounds(parent), table.name(), context).of(written);
     SchemaChange change =
         TableAlterations.store(
             parent.withPartitioning(
@@ -189,13 +191,11 @@ final class Attachments {
       TableDescriptor parent, AlterAction.DetachPartition action, DdlContext context) {
     requirePartitioned(parent);
     TableDescriptor table = context.table(action.name());
-    if (action.finalizes() && !table.isPartition()) {
-      // A script sends this after a cancelled DETACH CONCURRENTLY, which leaves no step pending
-      // here.
-      return SchemaChange.nothing(
-          context.catalog(),
-          "00000",
-          "table \"" + table.name() + "\" is not attached, so there is nothing to finalize");
+    if (table.partitioning().leavesId() == parent.id()) {
+      if (action.finalizes()) {
+        return SchemaChange.of(PendingDetach.finalized(table.id(), context.catalog()));
+      }
+      PendingDetach.requireNoneFrom(parent, context.catalog());
     }
     if (table.partitioning().parentId() != parent.id()) {
       throw new SqlException(
@@ -214,6 +214,9 @@ final class Attachments {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "cannot detach partitions concurrently when a default partition exists");
+    }
+    if (action.concurrently()) {
+      PendingDetach.requireNoneFrom(parent, context.catalog());
     }
     TableDescriptor alone =
         PartitionTriggers.detached(table, parent)

@@ -36,6 +36,9 @@ public final class PartitionAlterations {
 
   public static SchemaChange alter(
       TableDescriptor table, AlterAction action, boolean only, Plain plain, DdlContext context) {
+    if (!(action instanceof AlterAction.RenameTo)) {
+      PendingDetach.requireNone(table);
+    }
     if (action instanceof AlterAction.AttachPartition attach) {
       return Attachments.attach(table, attach, context);
     }

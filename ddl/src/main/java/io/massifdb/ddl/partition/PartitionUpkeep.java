@@ -66,12 +66,15 @@ public final class PartitionUpkeep {
 
   /// The catalog in which the parent of a table no longer lists it.
   public static CatalogSnapshot unlinked(TableDescriptor table, CatalogSnapshot catalog) {
-    TableDescriptor parent = PartitionTree.parent(catalog, table);
+    TableDescriptor parent = PartitionTree.bounding(catalog, table);
     return parent == null
         ? catalog
         : catalog.with(
             parent
-                .withPartitioning(parent.partitioning().withoutPartition(table.id()))
+                .withPartitioning(
+                    table.partitioning().isDetachPending()
+                        ? parent.partitioning().withLeaving(null)
+                        : parent.partitioning().withoutPartition(table.id()))
                 .withVersion(parent.version() + 1));
   }
 
@@ -166,6 +169,7 @@ public final class PartitionUpkeep {
   private static void requireSound(
       TableDescriptor table, TableDescriptor old, CatalogSnapshot catalog) {
     if (table.isPartitioned()) {
+      PendingDetach.requireBoundKept(old, table, catalog);
       if (Each.any(
           table.partitioning().keyColumnIds(), id -> !table.column(id).state().isPublic())) {
         throw new SqlException(

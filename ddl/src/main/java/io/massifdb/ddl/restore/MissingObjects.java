@@ -91,7 +91,15 @@ final class MissingObjects {
     return table.withoutRowTypesOf(id -> !chosen.containsKey(id));
   }
 
-  private TableDescriptor settleParent(TableDescriptor table) {
+  /// A pending detach is completed, since the restored tables have no users to wait for.
+  private TableDescriptor settleParent(TableDescriptor saved) {
+    TableDescriptor table =
+        saved.partitioning().leaving() == null
+            ? saved
+            : saved.withPartitioning(saved.partitioning().withLeaving(null));
+    if (table.partitioning().isDetachPending()) {
+      return table.withPartitioning(table.partitioning().withParent(0));
+    }
     if (!table.isPartition() || chosen.containsKey(table.partitioning().parentId())) {
       return table;
     }

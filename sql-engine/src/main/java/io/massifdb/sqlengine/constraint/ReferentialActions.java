@@ -6,6 +6,7 @@ import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.trigger.StatementTriggers;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,12 +54,16 @@ public final class ReferentialActions {
   /** Only then can one action remove a key to which another has just moved references. */
   private boolean hasParts;
 
+  /** The catalog under which the last action was planned. */
+  private CatalogSnapshot actedUnder;
+
   /**
    * @param triggers gets those that the actions fire
    */
   public ReferentialActions(
       InternalExecutor statements, SessionTransaction transaction, StatementTriggers triggers) {
     this.triggers = triggers;
+    this.actedUnder = transaction.catalog();
     this.statements = statements;
     this.transaction = transaction;
   }
@@ -132,30 +138,62 @@ public final class ReferentialActions {
           (isDeferred ? deferred.keys() : unchecked).add(keys);
         } else if (!isDeferred) {
           // Now, or the action of a later part would delete or change the new row unnoticed.
-          guarded(keys, () -> requirePresent(reference, keys));
+          guarded(keys, () -> withLeaving(reference, it -> requirePresent(it, keys)));
         }
       }
-      case RESTRICT ->
-          guarded(
-              keys,
-              () -> {
-                List<Object> key = referenced(reference, keys, false, false);
-                if (key != null && awaitsChildren()) {
-                  key = referenced(reference, keys, false, true);
-                }
-                if (key != null) {
-                  throw stillReferenced(reference, key);
-                }
-              });
-      case CASCADE -> cascade(reference, keys);
-      case SET_NULL -> assign(reference, "NULL", keys);
+      case RESTRICT -> guarded(keys, () -> withLeaving(reference, it -> restrict(it, keys)));
+      case CASCADE -> {
+        cascade(reference, keys);
+        for (Reference copy : leaving(reference, actedUnder)) {
+          // A change of keys must not be applied twice.
+          if (keys.kind() == KeyEvents.Kind.DELETED
+              || holder.groups().stream()
+                  .noneMatch(it -> it.keyOid() == copy.key().oid() && it.kind() == keys.kind())) {
+            cascade(copy, keys);
+          }
+        }
+      }
+      case SET_NULL -> withLeaving(reference, it -> assign(it, "NULL", keys));
       case SET_DEFAULT -> {
-        assign(reference, "DEFAULT", keys);
+        withLeaving(reference, it -> assign(it, "DEFAULT", keys));
         // The default must be a key too, which the assignment has checked; a row that keeps the
         // removed key because it is the default is found here.
         holder.remove(keys);
         unchecked.add(keys);
       }
+    }
+  }
+
+  private void withLeaving(Reference reference, Consumer<Reference> work) {
+    work.accept(reference);
+    leaving(reference, transaction.catalog()).forEach(work);
+  }
+
+  /**
+   * The copies of the key in partitions whose detach is pending. The events may be from a plan that
+   * did not know them yet.
+   */
+  private static List<Reference> leaving(Reference reference, CatalogSnapshot catalog) {
+    if (!reference.child().isPartitioned()) {
+      return List.of();
+    }
+    return catalog.table(reference.child().id()).stream()
+        .flatMap(it -> PartitionTree.subtreeWithLeaving(catalog, it).stream().skip(1))
+        .filter(it -> it.partitioning().isDetachPending())
+        .flatMap(table ->
+            table.foreignKeys().stream()
+                .filter(it -> PartitionTree.isCopy(table, it, reference.child(), reference.key()))
+                .map(it -> new Reference(it, table, reference.parent())))
+        .toList();
+  }
+
+  private void restrict(Reference reference, KeyEvents keys) {
+    List<Object> key = referenced(reference, keys, false, false);
+    if (key != null && awaitsChildren()) {
+      key = referenced(reference, keys, false, true);
+    }
+    if (key != null) {
+      throw stillReferenced(reference, key);
     }
   }
 
@@ -223,6 +261,7 @@ public final class ReferentialActions {
   }
 
   private void drain(Reference reference, ResultCursor cursor) {
+    actedUnder = transaction.catalog();
     if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
       // As in PostgreSQL, the new references are checked after the actions that are queued now.
       cursor.references().noteWritten();
@@ -262,9 +301,12 @@ public final class ReferentialActions {
       return;
     }
     Reference reference = find(keys.keyOid());
-    if (reference == null || isRetyped(reference, keys)) {
-      return;
+    if (reference != null && !isRetyped(reference, keys)) {
+      withLeaving(reference, it -> verify(it, keys, locks));
     }
+  }
+
+  private void verify(Reference reference, KeyEvents keys, boolean locks) {
     if (keys.kind() == KeyEvents.Kind.PARTLY_NULL) {
       requireNotPartlyNull(reference, keys);
     } else if (!keys.kind().removes()) {

@@ -6,6 +6,7 @@ import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.partition.PartitionUpkeep;
+import io.massifdb.ddl.partition.PendingDetach;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement;
 
@@ -40,6 +41,12 @@ final class ConcurrentChanges {
   /// The change as it will be made. The client is told where CONCURRENTLY has no effect.
   static SchemaChange adapted(
       Statement statement, boolean concurrent, SchemaChange change, DdlContext context) {
+    if (concurrent && statement instanceof Statement.Alter alter) {
+      return change.then(
+          SchemaChange.of(
+              PendingDetach.begun(
+                  DetachSteps.partition(alter, context), context.catalog(), change.catalog())));
+    }
     if (concurrent) {
       return statement instanceof Statement.Reindex
           ? IndexStates.rebuiltBeside(context.catalog(), change, context.newId())
@@ -51,7 +58,7 @@ final class ConcurrentChanges {
                 "00000",
                 DdlTags.of(statement, -1) + " CONCURRENTLY blocks other users of the table here",
                 "It runs concurrently only outside of a transaction block, in a finalized cluster,"
-                    + " and not for  expressions that the rows store."))
+                    + " and not for expressions that the rows store."))
         : change;
   }
 

@@ -6,9 +6,11 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.partition.PendingDetach;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -17,6 +19,7 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -105,13 +108,32 @@ public final class DdlCommit {
           runJob(index, SchemaJob.Kind.CREATE_INDEX, statement, unlocks);
       case SchemaWork.RetireIndex(var index, String statement) ->
           runJob(index, SchemaJob.Kind.DROP_INDEX, statement, false);
-      case SchemaWork.AwaitUsers(long table) -> {
-        keepTableLocks(false);
-        transaction.locks().owner().awaitOlderUsers(table, true, 0);
-      }
+      case SchemaWork.FinalizeDetach(long table) -> finalizeDetach(table);
       case SchemaWork.RemoveStatistics(var tableIds) -> services.usage().emptied(tableIds);
       case SchemaWork.Restart _ -> {}
     }
+  }
+
+  private void finalizeDetach(long tableId) {
+    keepTableLocks(false);
+    LockOwner owner = transaction.locks().owner();
+    CatalogSnapshot catalog = services.catalog().latest();
+    catalog
+        .table(tableId)
+        .filter(it -> it.partitioning().isDetachPending())
+        .ifPresent(it -> DetachSteps.awaitOlderUsers(it, catalog, owner));
+    Runnable cancelled = session.interruption()::check;
+    int mark = owner.mark();
+    try (CatalogLease lease = services.catalog().acquire()) {
+      var _ = owner.lock(DetachSteps.definitions(tableId, catalog), lease, true);
+      new IndexSteps(services, EvaluationContext.NONE, cancelled, owner, 0)
+          .inOwnTransaction(it -> PendingDetach.finalized(tableId, it))
+          .ifPresent(it -> services.catalog().publish(it, Set.of(tableId), List.of(), cancelled));
+    } finally {
+      owner.releaseTo(mark);
+    }
+    // An older transaction may have come to the parent only now, and still routed rows here.
+    owner.awaitOlderUsers(tableId, false, 0);
   }
 
   private void keepTableLocks(boolean strong) {

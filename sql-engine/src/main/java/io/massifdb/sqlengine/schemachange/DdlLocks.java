@@ -23,7 +23,6 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.ddl.type.TypeUses;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -79,8 +78,8 @@ final class DdlLocks {
     if (statement instanceof Statement.Drop drop
         && drop.kind() == Statement.ObjectKind.TABLE
         && relation instanceof TableDescriptor table
-        && table.isPartition()) {
-      add(table.partitioning().parentId(), mode);
+        && table.partitioning().boundingId() != 0) {
+      add(table.partitioning().boundingId(), mode);
     }
     add(relation.id(), mode);
   }
@@ -135,7 +134,8 @@ final class DdlLocks {
     Map<Long, Long> oldKeys = referenced(context.catalog(), old);
     Map<Long, Long> keys = referenced(after, table);
     keys.forEach((key, parent) -> {
-      if (!oldKeys.containsKey(key) && (old == null || !keepsItsKeys(old))) {
+      // Older transactions keep the copied keys of a leaving partition through its parent.
+      if (!oldKeys.containsKey(key) && !detachesConcurrently()) {
         addTree(change.id(), LockMode.SHARE_ROW_EXCLUSIVE);
         addTree(parent, LockMode.SHARE_ROW_EXCLUSIVE);
       }
@@ -170,17 +170,6 @@ final class DdlLocks {
     return concurrent && statement instanceof Statement.Alter;
   }
 
-  /// A detached table gets copies of its parent's foreign keys, which transactions under the older
-  /// catalog keep through the parent. But a search that prunes by the key's columns would miss a
-  /// new row outside of the former bounds.
-  private boolean keepsItsKeys(TableDescriptor partition) {
-    CatalogSnapshot catalog = context.catalog();
-    return detachesConcurrently()
-        && !Each.any(
-            PartitionTree.foreignKeys(catalog, partition),
-            it -> PartitionTree.isPrunedBy(catalog, partition, it.columnIds()));
-  }
-
   /// The referenced tables by the oids of the keys, also of those that a partition inherits.
   private static Map<Long, Long> referenced(
       CatalogSnapshot catalog, @Nullable TableDescriptor table) {
@@ -194,7 +183,7 @@ final class DdlLocks {
 
   /// Locks the tables whose bounds change.
   private void rerouting(TableDescriptor old, TableDescriptor table) {
-    if (old.partitioning().parentId() != table.partitioning().parentId()) {
+    if (old.partitioning().boundingId() != table.partitioning().boundingId()) {
       addTree(old.id(), LockMode.ACCESS_EXCLUSIVE);
     }
     if (old.isPartitioned()

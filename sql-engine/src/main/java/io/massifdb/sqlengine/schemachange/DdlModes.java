@@ -58,6 +58,7 @@ final class DdlModes {
     return switch (action) {
       case AlterAction.ValidateConstraint _, AlterAction.AttachPartition _, AlterAction.Ignored _ ->
           LockMode.SHARE_UPDATE_EXCLUSIVE;
+      case AlterAction.DetachPartition it when it.finalizes() -> LockMode.SHARE_UPDATE_EXCLUSIVE;
       case AlterAction.SetTriggerMode _,
           AlterAction.AddConstraint(Statement.TableConstraint.Reference _, _) ->
           LockMode.SHARE_ROW_EXCLUSIVE;

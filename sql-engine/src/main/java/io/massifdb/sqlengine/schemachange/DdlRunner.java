@@ -223,7 +223,11 @@ public final class DdlRunner {
       Statement statement, SchemaChange computed, DdlContext context, boolean alone, String sql) {
     CatalogSnapshot before = context.catalog();
     boolean fences = services.catalog().needsFences();
-    boolean concurrent = alone && ConcurrentChanges.isPossible(statement, before, computed, fences);
+    boolean concurrent =
+        alone
+            && ConcurrentChanges.isPossible(statement, before, computed, fences)
+            && (!(statement instanceof Statement.Alter)
+                || services.settings().isActive(FormatFeature.PENDING_DETACH));
     SchemaChange change = ConcurrentChanges.adapted(statement, concurrent, computed, context);
     boolean mayRunJobs =
         concurrent
@@ -231,6 +235,10 @@ public final class DdlRunner {
                 && !(statement instanceof Statement.Reindex)
                 && !PartitionUpkeep.spansTree(before, change.catalog()));
     boolean inJob = concurrent || (mayRunJobs && !ConcurrentChanges.indexesExpressions(change));
+    for (TableDescriptor leaving : DetachSteps.finalizedBy(statement, context)) {
+      locks(statement, false, context).named().take();
+      DetachSteps.awaitOlderUsers(leaving, before, transaction.locks().owner());
+    }
     locks(statement, concurrent, context)
         .named()
         .changing(change, fences)
@@ -247,7 +255,7 @@ public final class DdlRunner {
               transaction.schema().committed(), before, after, concurrent, work, sql);
     }
     if (concurrent && statement instanceof Statement.Alter detach) {
-      work.add(new SchemaWork.AwaitUsers(context.table(detach.name()).id()));
+      work.add(new SchemaWork.FinalizeDetach(DetachSteps.partition(detach, context).id()));
     }
     transaction.change(after, work);
     if (statement instanceof Statement.DefineRoutine(RoutineChange.Create _)) {

@@ -15,8 +15,8 @@ public sealed interface SchemaWork {
   record FillIndex(SchemaChange.NewIndex index, String statement, boolean unlocks)
       implements SchemaWork {}
 
-  /** Wait for the transactions that still reach a detached partition through its parent. */
-  record AwaitUsers(long tableId) implements SchemaWork {}
+  /** Complete a pending detach, once no transaction relies on the former tree. */
+  record FinalizeDetach(long tableId) implements SchemaWork {}
 
   /** Take a dropped index from WRITE_ONLY to nothing. */
   record RetireIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}

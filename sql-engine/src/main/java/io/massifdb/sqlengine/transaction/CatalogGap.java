@@ -26,11 +26,13 @@ import java.util.stream.Stream;
 ///
 /// @param settled for a table, the version below which an index job no longer waits for its users
 /// @param wasInUse whether the transaction had a lock on the table before this statement
+/// @param keepsSnapshot whether the transaction cannot move to a newer snapshot
 record CatalogGap(
     CatalogSnapshot used,
     CatalogSnapshot newest,
     LongUnaryOperator settled,
-    LongPredicate wasInUse) {
+    LongPredicate wasInUse,
+    boolean keepsSnapshot) {
   boolean permits(LockRequest lock) {
     long id = lock.name().id();
     if (!lock.name().hasFastPath()
@@ -43,23 +45,45 @@ record CatalogGap(
         && readsAlike(old, table)
         && Each.all(old.publicIndexes(), it -> step(table, it) >= (isAwaited ? 2 : 3))
         && (lock.mode() != LockMode.ROW_EXCLUSIVE
-            || (writesAlike(old, table) && indexGap(old, table) <= (isAwaited ? 1 : 0)));
+            || (writesAlike(old, table)
+                && findsChildren(table, isAwaited)
+                && indexGap(old, table) <= (isAwaited ? 1 : 0)));
   }
 
-  /// Under a lock on the parent only DETACH CONCURRENTLY can do this, and it waits for the
-  /// transaction.
-  private boolean isBeingDetached(TableDescriptor old, TableDescriptor table) {
-    return old.isPartition()
-        && !table.isPartition()
-        && wasInUse.test(old.partitioning().parentId());
+  /// The table that this one, or an ancestor of it, has begun to leave; 0 for none.
+  private long leftSince(TableDescriptor table) {
+    TableDescriptor root = PartitionTree.lineage(newest, table).getLast();
+    return used.table(root.id()).filter(TableDescriptor::isPartition).isPresent()
+        ? root.partitioning().leavesId()
+        : 0;
+  }
+
+  /// Whether the transaction goes on reading the partitions that have left this table.
+  private boolean keepsPartitions(long tableId) {
+    return keepsSnapshot || wasInUse.test(tableId);
+  }
+
+  /// A detached child has copies of its parent's foreign keys. A writer that does not know them
+  /// finds its rows only while the detach is pending, and so must be one that it waits for.
+  private boolean findsChildren(TableDescriptor table, boolean isAwaited) {
+    return PartitionTree.lineage(newest, table).stream()
+        .flatMap(it -> newest.referencing(it.id()).stream())
+        .filter(child ->
+            used.table(child.id())
+                .filter(it ->
+                    it.isPartition()
+                        && it.partitioning().parentId() != child.partitioning().parentId())
+                .isPresent())
+        .allMatch(child -> isAwaited && child.partitioning().isDetachPending());
   }
 
   private boolean routesAlike(TableDescriptor old, TableDescriptor table) {
     List<Partitioning.Partition> before = old.partitioning().partitions();
     List<Partitioning.Partition> now = table.partitioning().partitions();
     return (old.partitioning().parentId() == table.partitioning().parentId()
-            || isBeingDetached(old, table))
-        && (before.equals(now) || (wasInUse.test(old.id()) && Set.copyOf(before).containsAll(now)));
+            || (!table.isPartition() && keepsPartitions(old.partitioning().parentId())))
+        && (before.equals(now)
+            || (keepsPartitions(old.id()) && Set.copyOf(before).containsAll(now)));
   }
 
   private boolean readsAlike(TableDescriptor old, TableDescriptor table) {
@@ -78,16 +102,16 @@ record CatalogGap(
         && Set.copyOf(Each.map(old.checks(), CheckConstraint::expressionSql))
             .equals(Set.copyOf(Each.map(table.checks(), CheckConstraint::expressionSql)))
         && Each.all(old.indexes(), it -> isMaintainedAlike(it, table.findIndex(it.id()).orElse(it)))
-        && (isBeingDetached(old, table)
-            ? foreignKeys(used, old).containsAll(foreignKeys(newest, table))
-            : foreignKeys(used, old).equals(foreignKeys(newest, table))
-                && Objects.equals(
-                    PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table)));
+        && (leftSince(table) != 0
+            ? keepsPartitions(leftSince(table))
+                && foreignKeys(used, old).containsAll(foreignKeys(newest, table))
+            : foreignKeys(used, old).equals(foreignKeys(newest, table)))
+        && Objects.equals(PartitionConstraint.of(used, old), PartitionConstraint.of(newest, table));
   }
 
   /// A detached table loses its parent's triggers, which still fire for the parent's older users.
   private TableTriggers keptTriggers(TableDescriptor old, TableDescriptor table) {
-    if (!isBeingDetached(old, table)) {
+    if (table.isPartition() || leftSince(table) == 0) {
       return old.triggers();
     }
     TableDescriptor parent = used.table(old.partitioning().parentId()).orElseThrow();
@@ -109,18 +133,9 @@ record CatalogGap(
           .forEach(child ->
               PartitionTree.foreignKeys(catalog, child).stream()
                   .filter(it -> it.referencedTableId() == each.id())
-                  .forEach(it ->
-                      keys.add(List.of(meaning(child, it), prunedThrough(catalog, child, it)))));
+                  .forEach(it -> keys.add(List.of(meaning(child, it)))));
     }
     return keys;
-  }
-
-  /// A search for children relies on the bounds of a partition, which end when it is detached.
-  private static List<Long> prunedThrough(
-      CatalogSnapshot catalog, TableDescriptor child, ForeignKey key) {
-    return PartitionTree.isPrunedBy(catalog, child, key.columnIds())
-        ? Each.map(PartitionTree.ancestors(catalog, child), TableDescriptor::id)
-        : List.of();
   }
 
   private static List<Object> meaning(TableDescriptor child, ForeignKey key) {

@@ -83,7 +83,11 @@ public final class TransactionLocks {
   /// transaction's.
   public boolean isUnchangedSince(CatalogSnapshot planned, LockRequest lock) {
     return new CatalogGap(
-            planned, transaction.catalog(), _ -> Long.MAX_VALUE, id -> id != lock.name().id())
+            planned,
+            transaction.catalog(),
+            _ -> Long.MAX_VALUE,
+            id -> id != lock.name().id(),
+            false)
         .permits(lock);
   }
 
@@ -174,7 +178,10 @@ public final class TransactionLocks {
               lease.snapshot(),
               newest,
               store.locks()::settledVersion,
-              id -> owner.namesBefore(mark).contains(LockName.object(id)));
+              id -> owner.namesBefore(mark).contains(LockName.object(id)),
+              transaction.isolation() == IsolationLevel.REPEATABLE_READ
+                  || (transaction.isolation() == IsolationLevel.SERIALIZABLE
+                      && transaction.isReadOnly()));
       for (LockRequest lock : owner.since(mark)) {
         if (!gap.permits(lock)) {
           throw new StaleCatalogException(

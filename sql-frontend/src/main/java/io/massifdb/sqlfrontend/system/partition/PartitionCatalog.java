@@ -57,7 +57,8 @@ public final class PartitionCatalog {
         rows.add()
             .set("inhrelid", relation.oid())
             .set("inhparent", parent(relation))
-            .set("inhseqno", 1);
+            .set("inhseqno", 1)
+            .set("inhdetachpending", isDetachPending(relation));
       }
     }
   }
@@ -113,8 +114,18 @@ public final class PartitionCatalog {
     }
     IndexDescriptor index = relation.index();
     return index == null
-        ? table.partitioning().parentId()
+        ? table.partitioning().boundingId()
         : PartitionTree.parentIndex(table, index);
+  }
+
+  private static boolean isDetachPending(RelationView relation) {
+    return relation.index() == null
+        && relation.descriptor() instanceof TableDescriptor table
+        && table.partitioning().isDetachPending();
+  }
+
+  private static long attachedTo(RelationView relation) {
+    return isDetachPending(relation) ? 0 : parent(relation);
   }
 
   public static boolean isPartitioned(RelationView relation) {
@@ -154,7 +165,7 @@ public final class PartitionCatalog {
     List<Long> found = new ArrayList<>();
     for (Optional<RelationView> next = member(oid, database);
         next.isPresent();
-        next = member(parent(next.get()), database)) {
+        next = member(attachedTo(next.get()), database)) {
       found.add(next.get().oid());
     }
     return found;
@@ -169,12 +180,12 @@ public final class PartitionCatalog {
   /// `pg_partition_tree`.
   public static List<RecordValue> tree(long oid, DatabaseView database) {
     Map<Long, List<RelationView>> children =
-        database.relations().stream().collect(Collectors.groupingBy(PartitionCatalog::parent));
+        database.relations().stream().collect(Collectors.groupingBy(PartitionCatalog::attachedTo));
     List<RecordValue> rows = new ArrayList<>();
     List<RelationView> level = member(oid, database).stream().toList();
     for (long depth = 0; !level.isEmpty(); depth++) {
       for (RelationView relation : level) {
-        Long parent = parent(relation) == 0 ? null : parent(relation);
+        Long parent = attachedTo(relation) == 0 ? null : attachedTo(relation);
         rows.add(
             new RecordValue(
                 List.of(REGCLASS, REGCLASS, SqlType.BOOLEAN, SqlType.INT4),

@@ -36,7 +36,7 @@ public final class PartitionTexts {
   public static @Nullable String bound(String tree, DatabaseView database) {
     long id = Long.parseLong(tree.substring(BOUND.length(), tree.length() - 1));
     TableDescriptor parent =
-        database.table(id).map(it -> PartitionTree.parent(database.catalog(), it)).orElse(null);
+        database.table(id).map(it -> PartitionTree.bounding(database.catalog(), it)).orElse(null);
     if (parent == null) {
       return null;
     }

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -84,8 +85,25 @@ public final class PgConstraint extends ListedTable {
               .set("conexclop", AccessMethods.exclusionOperators(key.key()))
               .set("conparentid", PartitionTree.parentIndex(key.table(), key.key().index()));
       case Check check -> row.set("contype", "c").set("conbin", NodeTrees.of(check.condition()));
-      case Reference reference -> reference(row, reference.foreignKey(), database);
+      case Reference reference ->
+          reference(
+              row.set(
+                  "conparentid",
+                  original(constraint.table(), reference.foreignKey(), database.catalog())),
+              reference.foreignKey(),
+              database);
     }
+  }
+
+  /// A dump attaches a leaving partition again, and must leave out the copies of its parent's keys.
+  private static long original(TableDescriptor table, ForeignKey key, CatalogSnapshot catalog) {
+    return catalog.table(table.partitioning().leavesId()).stream()
+        .flatMap(parent ->
+            PartitionTree.foreignKeys(catalog, parent).stream()
+                .filter(it -> PartitionTree.isCopy(table, key, parent, it)))
+        .mapToLong(ForeignKey::oid)
+        .findFirst()
+        .orElse(0);
   }
 
   private static boolean isValidated(ConstraintView constraint) {
