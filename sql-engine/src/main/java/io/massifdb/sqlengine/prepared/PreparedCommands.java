@@ -74,6 +74,10 @@ public final class PreparedCommands {
     int[] oids = prepare.types().stream().map(this::resolve).mapToInt(SqlType::oid).toArray();
     statements.put(prepare.name(), preparer.prepare(prepare.sql(), oids));
     state.prepared(prepare.name(), text, true);
+    if (transaction.inBlock() && transaction.isolation() == IsolationLevel.REPEATABLE_READ) {
+      // As in PostgreSQL, this fixes the snapshot, and with it the partitions that are seen.
+      var _ = transaction.open().readTimestamp();
+    }
     writer.commandComplete("PREPARE");
   }
 

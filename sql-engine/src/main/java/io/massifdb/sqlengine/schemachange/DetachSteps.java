@@ -44,6 +44,10 @@ final class DetachSteps {
         .distinct()
         .forEach(id -> owner.awaitOlderUsers(id, false, leaving.databaseId()));
     owner.awaitOlderUsers(leaving.partitioning().leavesId(), true, 0);
+    // PostgreSQL waits for the users of the tables that refer to the parent too.
+    catalog
+        .referencing(leaving.partitioning().leavesId())
+        .forEach(it -> owner.awaitOlderUsers(it.id(), true, 0));
     // Its own writers may have deferred checks of the parent's keys.
     PartitionTree.subtree(catalog, leaving).forEach(it -> owner.awaitOlderUsers(it.id(), false, 0));
   }

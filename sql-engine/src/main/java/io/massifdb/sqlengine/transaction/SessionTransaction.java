@@ -441,7 +441,7 @@ public final class SessionTransaction {
     return status == Status.BLOCK && !readOnly && isolation != IsolationLevel.READ_COMMITTED;
   }
 
-  IsolationLevel isolation() {
+  public IsolationLevel isolation() {
     return isolation;
   }
 
