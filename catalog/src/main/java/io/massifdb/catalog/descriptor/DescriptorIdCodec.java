@@ -30,6 +30,7 @@ public final class DescriptorIdCodec {
           "referenced_table_id",
           "table_id",
           "parent_id",
+          "leaves_id",
           "parent_oid",
           "publication_id",
           "base_domain_id",

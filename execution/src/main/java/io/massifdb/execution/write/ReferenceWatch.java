@@ -113,6 +113,9 @@ final class ReferenceWatch {
   /// Looks for the keys that the new rows refer to. After the statement's last write.
   void check(Batch rows) {
     for (ReferenceCheck check : checks) {
+      if (rows.size() > 0 && !defersParents(check) && !refers(check, rows, _ -> false)) {
+        context.partitions().awaitParent(check);
+      }
       check(check, rows, _ -> false);
     }
   }
@@ -154,18 +157,41 @@ final class ReferenceWatch {
       for (ReferenceCheck check : checks) {
         if (!defersParents(check)) {
           parents.addAll(
-              parents(check, rows, unchanged.apply(check), context.evaluation()).keySet());
+              parents(
+                      locked(check, rows, unchanged.apply(check), /* waits= */ false),
+                      rows,
+                      unchanged.apply(check),
+                      context.evaluation())
+                  .keySet());
         }
       }
     } catch (SqlException _) {
-      return; // raised again by the check, after the errors that come before it
+      return; // The check fails or waits, after the errors that come before it.
     }
     if (!parents.isEmpty()) {
       context.data().readAhead(writer.pendingKeys(), parents);
     }
   }
 
-  private void check(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
+  /// The referenced table is locked when the first key is looked up in it.
+  private ReferenceCheck locked(
+      ReferenceCheck check, Batch rows, IntPredicate unchanged, boolean waits) {
+    return refers(check, rows, unchanged) && !defersParents(check)
+        ? context.partitions().lockParent(table, check, waits)
+        : check;
+  }
+
+  private static boolean refers(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
+    for (int i = 0; i < rows.size(); i++) {
+      if (nulls(check, rows, i) == 0 && !unchanged.test(i)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void check(ReferenceCheck planned, Batch rows, IntPredicate unchanged) {
+    ReferenceCheck check = locked(planned, rows, unchanged, /* waits= */ true);
     ReferencedPartitions.keep(table, check, rows, unchanged, context);
     for (int i = 0; check.matchFull() && i < rows.size(); i++) {
       int nulls = nulls(check, rows, i);

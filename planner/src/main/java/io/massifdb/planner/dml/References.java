@@ -64,6 +64,25 @@ public final class References {
     return checks;
   }
 
+  /// The same check against the referenced table as another catalog has it.
+  public static Optional<ReferenceCheck> renewed(
+      ReferenceCheck old, TableLayout child, CatalogSnapshot catalog) {
+    return catalog
+        .tableOfForeignKey(old.keyOid())
+        .flatMap(table ->
+            table.foreignKeys().stream().filter(it -> it.oid() == old.keyOid()).findFirst())
+        .flatMap(key ->
+            catalog
+                .table(key.referencedTableId())
+                .flatMap(parent ->
+                    check(
+                        key,
+                        old.columns(),
+                        it -> child.columns().get(it).type(),
+                        parent,
+                        (table, index) -> new PartitionedKey(catalog, table, index))));
+  }
+
   /// The check of rows that consist of the referencing columns alone.
   public static Optional<ReferenceCheck> ofValues(
       ForeignKey key, List<SqlType> types, CatalogSnapshot catalog) {

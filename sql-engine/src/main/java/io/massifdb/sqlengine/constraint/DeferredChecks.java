@@ -62,6 +62,12 @@ public final class DeferredChecks {
   }
 
   private void check(KeyEvents keys) {
+    if (keys.kind() == KeyEvents.Kind.MISSING) {
+      transaction.catalog().tableOfForeignKey(keys.keyOid()).stream()
+          .flatMap(it -> it.foreignKeys().stream())
+          .filter(it -> it.oid() == keys.keyOid())
+          .forEach(it -> transaction.locks().lockReferenced(it.referencedTableId(), true));
+    }
     ReferentialActions actions =
         new ReferentialActions(
             statements, transaction, new StatementTriggers(statements.triggers()));

@@ -23,6 +23,7 @@ public record DeferredParents(
     boolean[] pending = {false};
     for (KeyEvents keys : transaction.deferredReferences().keys().groups()) {
       if (keys.keyOid() == key.oid()) {
+        transaction.locks().lockReferenced(key.referencedTableId(), true);
         narrow(keys, _ -> pending[0] = true);
       }
     }

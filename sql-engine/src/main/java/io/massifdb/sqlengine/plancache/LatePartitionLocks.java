@@ -1,16 +1,20 @@
 package io.massifdb.sqlengine.plancache;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.write.PartitionAccess;
+import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.IdentityHashMap;
 import java.util.List;
 
-/// Locks partitions for one run of a plan, as its rows reach them.
+/// Locks partitions and referenced tables for one run of a plan, as its rows reach them.
 ///
 /// Until then another transaction may change a leaf. The statement cannot start again, as COPY
 /// shows, so it is planned once more and takes only that leaf's part from the new plan.
@@ -20,6 +24,7 @@ final class LatePartitionLocks implements PartitionAccess {
   private final SessionTransaction transaction;
   private final IdentityHashMap<PhysicalPlan, PlannedStatement> replanned =
       new IdentityHashMap<>(1);
+  private final IdentityHashMap<ReferenceCheck, ReferenceCheck> checks = new IdentityHashMap<>(1);
   private PlannedStatement newest;
 
   LatePartitionLocks(PlannedStatement plan, SessionPlans plans, SessionTransaction transaction) {
@@ -66,5 +71,26 @@ final class LatePartitionLocks implements PartitionAccess {
   @Override
   public boolean keepAttached(long leafId, long tableId) {
     return transaction.locks().keepAttached(leafId, tableId);
+  }
+
+  @Override
+  public ReferenceCheck lockParent(TableLayout child, ReferenceCheck check, boolean waits) {
+    return checks.computeIfAbsent(
+        check,
+        _ -> {
+          transaction.locks().lockReferenced(check.parent().tableId(), waits);
+          CatalogSnapshot catalog = transaction.catalog();
+          return transaction.schema().isInDdl() || plan.catalogVersion() == catalog.version()
+              ? check
+              : References.renewed(check, child, catalog)
+                  .orElseThrow(() ->
+                      new StaleCatalogException(
+                          "a foreign key was changed by another transaction", child.tableId()));
+        });
+  }
+
+  @Override
+  public void awaitParent(ReferenceCheck check) {
+    transaction.locks().await(LockName.object(check.parent().tableId()).in(LockMode.ROW_SHARE));
   }
 }

@@ -88,27 +88,31 @@ public final class PlanLocks {
           add.accept(it.getKey(), it.getValue());
           named.add(it.getKey());
         });
+    List<LockRequest> tables = requests(modes);
+    // The parents of foreign keys are locked only by the first check.
     reached.addAll(lookedUp);
     writes.stream()
         .flatMap(it -> parents(it, catalog))
         .distinct()
         .filter(lookedUp::contains)
-        .forEach(id -> {
-          add.accept(id, LockMode.ROW_SHARE);
-          PartitionTree.subtree(catalog, catalog.table(id).orElseThrow())
-              .forEach(it -> named.add(it.id()));
-        });
-    List<LockRequest> tables =
-        modes.entrySet().stream()
-            .map(it -> LockName.object(it.getKey()).in(it.getValue()))
-            .toList();
+        .forEach(id -> add.accept(id, LockMode.ROW_SHARE));
     List<LockRequest> lists =
         modes.keySet().stream()
             .filter(id -> catalog.table(id).orElseThrow().isPartitioned())
             .map(id -> LockName.partitions(id).in(LockMode.ACCESS_SHARE))
             .toList();
     return new PlanLocks(
-        tables, lists, lists.isEmpty() ? null : LeafLocks.of(plan, tables, named), null, tables);
+        requests(modes),
+        lists,
+        lists.isEmpty() ? null : LeafLocks.of(plan, tables, named),
+        null,
+        tables);
+  }
+
+  private static List<LockRequest> requests(Map<Long, LockMode> modes) {
+    return modes.entrySet().stream()
+        .map(it -> LockName.object(it.getKey()).in(it.getValue()))
+        .toList();
   }
 
   /// Those that are taken before the statement runs.

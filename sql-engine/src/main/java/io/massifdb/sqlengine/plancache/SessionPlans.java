@@ -418,7 +418,7 @@ public final class SessionPlans {
   }
 
   public PartitionAccess partitionsOf(PlannedStatement plan) {
-    return plan.locks().hasPartitions()
+    return plan.locks().hasPartitions() || !plan.readOnly()
         ? new LatePartitionLocks(plan, this, transaction)
         : PartitionAccess.LOCKED;
   }

@@ -21,6 +21,7 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.txnlayer.IsolationLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -71,12 +71,38 @@ public final class TransactionLocks {
 
   /// For a statement that runs already. The transaction may be under a newer catalog afterwards.
   public void takeInStatement(List<LockRequest> locks) {
+    takeInStatement(locks, true);
+  }
+
+  private void takeInStatement(List<LockRequest> locks, boolean waits) {
     CatalogSnapshot before = transaction.schema().committed();
-    if (!admit(locks, true)) {
+    if (!admit(locks, waits)) {
       transaction.schema().movedInStatement(before);
-      takeInStatement(locks);
+      takeInStatement(locks, waits);
     }
     transaction.shown().uses(locks);
+  }
+
+  /// Locks the parent of a foreign key, with its partitions, for a check that is due.
+  public void lockReferenced(long tableId, boolean waits) {
+    CatalogSnapshot used;
+    do {
+      used = transaction.schema().committed();
+      CatalogSnapshot catalog = transaction.catalog();
+      takeInStatement(
+          catalog.table(tableId).stream()
+              .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
+              .map(it -> LockName.object(it.id()).in(LockMode.ROW_SHARE))
+              .toList(),
+          waits);
+    } while (used.version() != transaction.schema().committed().version());
+  }
+
+  /// Waits until the lock is free, and does not keep it.
+  public void await(LockRequest lock) {
+    int mark = owner.mark();
+    var _ = acquire(List.of(lock), true);
+    owner.releaseTo(mark);
   }
 
   /// Whether what was planned for a locked partition under the older catalog fits the
