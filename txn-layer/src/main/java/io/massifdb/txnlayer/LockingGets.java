@@ -30,7 +30,13 @@ final class LockingGets {
         || state.isolation != IsolationLevel.READ_COMMITTED
         || first.lock() == LockStrength.NONE
         || first.waitPolicy() != WaitPolicy.WAIT) {
-      return noted(state.sendPatiently(header, gets, state.cancellation));
+      while (true) {
+        ReclaimHistory.Moment sent = state.gateway.registry().now();
+        List<RoutedAnswer> answers = state.sendPatiently(header, gets, state.cancellation);
+        if (accept(answers, sent)) {
+          return answers;
+        }
+      }
     }
     long step = state.step();
     List<RoutedAnswer> answers =
@@ -56,8 +62,12 @@ final class LockingGets {
 
   /**
    * Notes the locks before a refusal of one range is thrown: the others may have granted theirs.
+   * False if a new leaseholder may not know of one: then they are given back, and must be asked for
+   * again.
    */
-  List<RoutedAnswer> noted(List<RoutedAnswer> answers) {
+  boolean accept(List<RoutedAnswer> answers, ReclaimHistory.Moment sent) {
+    long step = state.step();
+    boolean missed = false;
     for (RoutedAnswer routed : answers) {
       Request.Get get = (Request.Get) routed.request();
       boolean declined =
@@ -69,9 +79,14 @@ final class LockingGets {
       }
       if (isGranted(routed)) {
         state.held.granted(get.key(), get.lock());
+        missed |= sent.precedesReclaimOf(get.key());
       }
     }
-    return answers;
+    if (missed) {
+      state.held.giveBackSince(step);
+      state.ahead.end();
+    }
+    return !missed;
   }
 
   static boolean isGranted(RoutedAnswer routed) {

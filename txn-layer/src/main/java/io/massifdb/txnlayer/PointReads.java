@@ -472,13 +472,18 @@ final class PointReads {
   private List<RoutedAnswer> ask(List<Request> requests, int position, Spec spec) {
 
     List<RoutedAnswer> fetched = state.ahead.answer(requests, position);
-    if (fetched != null) {
-      return gets.noted(fetched);
+    if (fetched != null && gets.accept(fetched, state.ahead.since())) {
+      return fetched;
     }
+    ReclaimHistory.Moment sent = state.gateway.registry().now();
     Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
-    return first != null
-        ? gets.noted(List.of(new RoutedAnswer(0, requests.getFirst(), first)))
-        : gets.send(state.header(position), requests);
+    if (first != null) {
+      List<RoutedAnswer> answers = List.of(new RoutedAnswer(0, requests.getFirst(), first));
+      if (gets.accept(answers, sent)) {
+        return answers;
+      }
+    }
+    return gets.send(state.header(position), requests);
   }
 
   private void keepLocked(Key key, byte @Nullable [] found, LockStrength lock) {

@@ -220,6 +220,8 @@ final class RangeScanCursor implements ScanCursor {
     if (spec.lock() != LockStrength.NONE) {
       part.all().forEach(state.watcher::locks);
     }
+    ReclaimHistory.Moment sent = state.gateway.registry().now();
+    long step = state.step();
     SendOutcome outcome =
         state
             .gateway
@@ -232,6 +234,10 @@ final class RangeScanCursor implements ScanCursor {
     return switch (outcome) {
       case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
         state.writeThrough.requireAlive();
+        if (spec.lock() != LockStrength.NONE && !acceptLocks(answers.getFirst(), sent)) {
+          state.held.giveBackSince(step);
+          yield null;
+        }
         yield answered(part, answers.getFirst());
       }
       case SendOutcome.Split _ -> null;
@@ -522,11 +528,22 @@ final class RangeScanCursor implements ScanCursor {
     }
   }
 
+  /** Lists the locks of a page. False if a new leaseholder may not know of one. */
+  private boolean acceptLocks(Answer answer, ReclaimHistory.Moment sent) {
+    List<Key> keys =
+        switch (answer) {
+          case Answer.Pairs(List<KeyValue> pairs, Key _) ->
+              pairs.stream().map(KeyValue::key).toList();
+          case Answer.Output page -> page.locked();
+          default -> List.of();
+        };
+    keys.forEach(key -> state.held.granted(key, spec.lock()));
+    return keys.stream().noneMatch(sent::precedesReclaimOf);
+  }
+
   /** Locked rows are guarded one by one (R12), unless their span is. */
   private void noteRow(Key key) {
-    if (spec.lock() != LockStrength.NONE) {
-      state.held.granted(key, spec.lock());
-    }
+
     boolean spanIsGuarded =
         state.isolation == IsolationLevel.SERIALIZABLE
             && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;

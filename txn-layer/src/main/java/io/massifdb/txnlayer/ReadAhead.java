@@ -1,5 +1,7 @@
 package io.massifdb.txnlayer;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
@@ -40,6 +42,7 @@ final class ReadAhead {
   private boolean kept;
   private Timestamp readAt = Timestamp.ZERO;
   private int flushes;
+  private ReclaimHistory.@Nullable Moment since;
 
   /** The answers show the own intents up to this position. */
   private int position;
@@ -70,6 +73,7 @@ final class ReadAhead {
       });
       fetched.clear();
       bytes = 0;
+      since = state.gateway.registry().now();
       readAt = state.snapshot();
       flushes = state.buffer.flushes();
       position = state.writeThrough.hasBegun() ? state.buffer.position() : 0;
@@ -95,6 +99,11 @@ final class ReadAhead {
   /** Whether {@link #end} gives the key's lock back, unless a read has claimed it. */
   boolean hasLocked(Key key) {
     return unclaimedLocks.contains(key);
+  }
+
+  /** A moment before the first of the present answers was asked for. */
+  ReclaimHistory.Moment since() {
+    return requireNonNull(since);
   }
 
   boolean isActive() {

@@ -25,6 +25,7 @@ public final class TransactionRegistry {
 
   private final Map<TransactionId, HeldLocks> locking = new ConcurrentSkipListMap<>();
   private final Beginnings beginnings = new Beginnings();
+  private final ReclaimHistory reclaims = new ReclaimHistory();
 
   void register(TransactionId id, Timestamp oldestSnapshot) {
     live.put(id, oldestSnapshot);
@@ -46,9 +47,14 @@ public final class TransactionRegistry {
 
   /** The row locks that the live transactions hold in the span. */
   public List<ReclaimedLock> locksIn(KeySpan span) {
+    reclaims.add(span);
     List<ReclaimedLock> locks = new ArrayList<>();
     locking.forEach((id, held) -> held.addTo(locks, id, span));
     return locks;
+  }
+
+  ReclaimHistory.Moment now() {
+    return reclaims.now();
   }
 
   List<Key> onlyLocked(TransactionId id, List<Key> rows) {
