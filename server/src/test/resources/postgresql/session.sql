@@ -113,6 +113,7 @@ LISTEN chan;
 NOTIFY chan, 'hello';
 NOTIFY chan;
 SELECT pg_listening_channels();
+SELECT pg_notification_queue_usage() < 0.5 AS has_room;
 UNLISTEN chan;
 NOTIFY chan, 'nobody';
 BEGIN;

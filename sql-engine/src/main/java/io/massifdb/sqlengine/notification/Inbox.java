@@ -31,6 +31,10 @@ final class Inbox {
     return next;
   }
 
+  double usage() {
+    return Math.min(1, (double) bytes.get() / BYTES_MAX);
+  }
+
   /// How many notifications gave way since the last call.
   long takeDropped() {
     return dropped.getAndSet(0);

@@ -38,6 +38,9 @@ public final class NotificationHub {
   public interface Listener {
     long databaseId();
 
+    /** How full its queue is, from 0 to 1. */
+    double usage();
+
     /** Called in the order of the commits; must not block. */
     void receive(List<Notification> notifications);
   }
@@ -102,6 +105,17 @@ public final class NotificationHub {
     lock.lock();
     try {
       advance();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The usage of the fullest listener, with everything that has committed. */
+  double usage() {
+    lock.lock();
+    try {
+      advance();
+      return listeners.stream().mapToDouble(Listener::usage).max().orElse(0);
     } finally {
       lock.unlock();
     }

@@ -196,4 +196,14 @@ public final class SessionNotifications implements Notifications, NotificationHu
       }
     }
   }
+
+  @Override
+  public double usage() {
+    return arrived.usage();
+  }
+
+  @Override
+  public double queueUsage() {
+    return hub.usage();
+  }
 }

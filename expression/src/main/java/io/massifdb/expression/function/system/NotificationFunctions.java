@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_notify` and `pg_listening_channels`.
+/// `pg_notify`, `pg_listening_channels` and `pg_notification_queue_usage`.
 public final class NotificationFunctions {
   private NotificationFunctions() {}
 
@@ -18,6 +18,11 @@ public final class NotificationFunctions {
               site.context().notifications().send(text(arguments[0]), text(arguments[1]));
               return "";
             })
+        .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry
+        .lax(
+            "pg_notification_queue_usage() float8",
+            (_, site) -> site.context().notifications().queueUsage())
         .with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
     registry
         .rows(
