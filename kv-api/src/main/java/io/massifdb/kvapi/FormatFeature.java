@@ -73,7 +73,9 @@ public enum FormatFeature {
 
   /// A partition whose DETACH CONCURRENTLY is pending, and any field of a descriptor with a number
   /// from 3000 on.
-  PENDING_DETACH(11);
+  PENDING_DETACH(11),
+  /// Tables of any size share ranges, which older nodes would split again.
+  LARGE_RANGES(11);
 
   private final int version;
 

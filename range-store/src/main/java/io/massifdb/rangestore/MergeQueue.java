@@ -35,7 +35,7 @@ final class MergeQueue {
 
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
-  private final long mergeBytes;
+  private final boolean merges;
   private final Duration interval;
   private volatile Predicate<Key> isBorder = _ -> false;
   private volatile boolean closed;
@@ -43,16 +43,16 @@ final class MergeQueue {
   private volatile Clock.@Nullable Timer mergeTimer;
 
   /**
-   * @param mergeBytes neighbours that together take no more are merged; 0: none are
+   * @param merges false: only what was left half done is taken back
    */
   MergeQueue(
       StoreServices services,
       Supplier<Collection<Replica>> replicas,
-      long mergeBytes,
+      boolean merges,
       Duration interval) {
     this.services = services;
     this.replicas = replicas;
-    this.mergeBytes = mergeBytes;
+    this.merges = merges;
     this.interval = interval;
   }
 
@@ -62,7 +62,7 @@ final class MergeQueue {
 
   void start() {
     scheduleRecovery();
-    if (mergeBytes > 0) {
+    if (merges) {
       scheduleMerges();
     }
   }
@@ -163,6 +163,7 @@ final class MergeQueue {
   }
 
   private boolean isSmall(RangeStatistics together) {
-    return !together.isEstimate() && together.totalBytes() <= mergeBytes;
+    return !together.isEstimate()
+        && together.totalBytes() <= SizeLimits.mergeBytes(services.settings());
   }
 }

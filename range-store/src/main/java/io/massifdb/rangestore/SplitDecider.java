@@ -5,105 +5,107 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
-import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a range should be split: at the borders of a table that has outgrown a shared range, or in
- * the middle of a range that has grown too large. It counts uncompressed bytes, old versions and
- * intents included, in an engine snapshot. A split key is the first key of a row or of a table.
- */
+/// Where a range that has grown too large is split. Within the middle half of its bytes it takes
+/// the key that the fewest commits cross, since those become commits in two phases. Of equal keys
+/// it prefers the border of a table, which keeps rows and indexes together, and then the middle.
+///
+/// It counts uncompressed bytes, old versions and intents included, in an engine snapshot. A split
+/// key is the first key of a row or of a table.
 final class SplitDecider {
+  /// Each side gets one byte in so many, if the rows allow it.
+  private static final int SIDE_PART = 4;
+
+  /// Inside a table, a row is considered after each of so many parts of the range.
+  private static final int STEPS = 8;
+
+  private record Candidate(Key key, long crossings, boolean isInsideTable, long offMiddle) {
+    static final Comparator<Candidate> BEST_FIRST =
+        Comparator.comparingLong(Candidate::crossings)
+            .thenComparing(Candidate::isInsideTable)
+            .thenComparingLong(Candidate::offMiddle);
+  }
+
   private final Engine engine;
   private final Clock clock;
   private final long splitBytes;
-  private final long ownRangeBytes;
 
-  SplitDecider(Engine engine, Clock clock, long splitBytes, long ownRangeBytes) {
+  SplitDecider(Engine engine, Clock clock, long splitBytes) {
     this.engine = engine;
     this.clock = clock;
     this.splitBytes = splitBytes;
-    this.ownRangeBytes = ownRangeBytes;
   }
 
-  /** The key to split a range of {@code bytes} at; null when it should not or cannot be split. */
-  @Nullable Key splitKey(KeySpan range, long bytes) throws InterruptedException {
-    boolean isOfTables = range.start().compareTo(Keys.TABLES_START) >= 0;
-    long limit = isOfTables ? Math.min(ownRangeBytes, splitBytes) : splitBytes;
-    if (range.start().compareTo(Keys.CATALOG_START) < 0 || bytes <= limit) {
-      return null;
-    }
-    try (Engine.Snapshot snapshot = engine.snapshot()) {
-      Key border = isOfTables ? tableBorder(snapshot, range) : null;
-      return border == null && bytes > splitBytes ? middle(snapshot, range, bytes) : border;
-    }
-  }
-
-  /** A border of the first table in the range that is large, unless it is alone there. */
-  private @Nullable Key tableBorder(EngineReader snapshot, KeySpan range)
+  /// The key to split a range of `bytes` at; null when it should not or cannot be split. Both sides
+  /// get a row, so a range of one row is not split, however many versions it has.
+  ///
+  /// @param commits from the first to the last key of some recent commits
+  @Nullable Key splitKey(KeySpan range, long bytes, List<KeySpan> commits)
       throws InterruptedException {
-    // A seek into the range itself may step over a tombstone for each intent that it ever held.
-    KeySpan first = KeySpan.prefix(tablePrefix(range.start()));
-    if (first.contains(range.start()) && borderOf(snapshot, range, first) == null) {
+    if (range.start().compareTo(Keys.CATALOG_START) < 0 || bytes <= splitBytes) {
       return null;
     }
-    ScanPacer pacer = new ScanPacer(clock);
-    try (StatisticsScan scan = new StatisticsScan(snapshot, range)) {
-      KeySpan table = null;
-      long before = 0;
-      for (Key row = scan.nextRow(); row != null; row = scan.nextRow()) {
-        if (table == null || !table.contains(row)) {
-          table = KeySpan.prefix(tablePrefix(row));
-          before = scan.counted().totalBytes();
-        }
-        pacer.step(scan);
-        if (scan.counted().totalBytes() - before > ownRangeBytes) {
-          return borderOf(snapshot, range, table);
-        }
-      }
-      return null;
+    try (Engine.Snapshot snapshot = engine.snapshot();
+        StatisticsScan scan = new StatisticsScan(snapshot, range)) {
+      return best(scan, bytes, commits);
     }
   }
 
-  /** Cuts off what lies before the table, then what lies behind it. */
-  private static @Nullable Key borderOf(EngineReader snapshot, KeySpan range, KeySpan table) {
-    if (range.start().compareTo(table.start()) < 0) {
-      return table.start();
-    }
-    return StatisticsScan.firstRow(snapshot, table.end(), range.end()) != null ? table.end() : null;
-  }
-
-  /**
-   * The first row with half of the bytes before it, or else the last row. Both sides get a row, so
-   * a range of one row, however many versions it has, has no middle.
-   */
-  private @Nullable Key middle(EngineReader snapshot, KeySpan range, long bytes)
+  private @Nullable Key best(StatisticsScan scan, long bytes, List<KeySpan> commits)
       throws InterruptedException {
     ScanPacer pacer = new ScanPacer(clock);
-    try (StatisticsScan scan = new StatisticsScan(snapshot, range)) {
-      Key previous = null;
-      Key candidate = null;
-      for (Key row = scan.nextRow(); row != null; row = scan.nextRow()) {
-        if (previous != null && !row.equals(previous)) {
-          candidate = row;
-          if (scan.counted().totalBytes() * 2 >= bytes) {
-            break;
-          }
+    List<Candidate> candidates = new ArrayList<>();
+    long side = bytes / SIDE_PART;
+    long consideredStep = -1;
+    Key previous = null;
+    Key lastResort = null;
+    for (Key row = scan.nextRow(); row != null; row = scan.nextRow()) {
+      if (previous != null && !row.equals(previous)) {
+        lastResort = row;
+        long before = scan.counted().totalBytes();
+        if (before > bytes - side) {
+          break;
         }
-        previous = row;
-        pacer.step(scan);
+        Key border = tableBorder(previous, row);
+        long step = before * STEPS / bytes;
+        if (before >= side && (border != null || step > consideredStep)) {
+          consideredStep = step;
+          Key key = border == null ? row : border;
+          candidates.add(
+              new Candidate(
+                  key, crossings(commits, key), border == null, Math.abs(before - bytes / 2)));
+        }
       }
-      return candidate;
+      previous = row;
+      pacer.step(scan);
     }
+    return candidates.isEmpty()
+        ? lastResort
+        : Collections.min(candidates, Candidate.BEST_FIRST).key();
   }
 
-  /** A table's keys start with its id: one byte below 240, else 240 + n and n + 1 bytes. */
-  private static Key tablePrefix(Key key) {
-    int first = key.bytes()[0] & 0xFF;
-    int length = first < 240 ? 1 : 1 + (first - 239);
-    return new Key(Arrays.copyOf(key.bytes(), length));
+  private static long crossings(List<KeySpan> commits, Key key) {
+    return commits.stream().filter(it -> it.contains(key) && !it.start().equals(key)).count();
+  }
+
+  /// The start of the row's table, if the previous row lies in another.
+  private static @Nullable Key tableBorder(Key previous, Key row) {
+    if (previous.compareTo(Keys.TABLES_START) < 0) {
+      return null;
+    }
+    // A table's keys start with its id: one byte below 240, else 240 + n and n + 1 bytes.
+    int first = row.bytes()[0] & 0xFF;
+    int length = Math.min(row.length(), first < 240 ? 1 : 1 + (first - 239));
+    return Arrays.mismatch(previous.bytes(), row.bytes()) < length
+        ? new Key(Arrays.copyOf(row.bytes(), length))
+        : null;
   }
 }

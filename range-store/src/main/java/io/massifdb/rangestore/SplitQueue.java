@@ -57,7 +57,7 @@ final class SplitQueue {
 
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
-  private final long ownRangeBytes;
+
   private final Duration interval;
   private final Map<RangeId, Check> checks = new ConcurrentHashMap<>();
   private final ReentrantLock lock = new ReentrantLock();
@@ -75,7 +75,7 @@ final class SplitQueue {
     this.services = services;
     this.replicas = replicas;
     checkedForBytes = configuration.splitBytes();
-    ownRangeBytes = Math.min(configuration.ownRangeBytes(), checkedForBytes);
+
     interval = configuration.splitCheckInterval();
   }
 
@@ -94,7 +94,7 @@ final class SplitQueue {
   }
 
   private long splitBytes() {
-    return services.settings().get(StoreSettings.SPLIT_SIZE);
+    return SizeLimits.splitBytes(services.settings());
   }
 
   private void sweep() {
@@ -153,7 +153,7 @@ final class SplitQueue {
   private boolean isDue(Replica replica) {
     RangeStatistics statistics = replica.size().statistics();
     long bytes = statistics.totalBytes();
-    if (bytes <= ownRangeBytes && !statistics.isEstimate()) {
+    if (bytes <= splitBytes() && !statistics.isEstimate()) {
       return false;
     }
     if (bytes > splitBytes() && !services.settings().isLoaded()) {
@@ -166,9 +166,9 @@ final class SplitQueue {
           case Check.Failed failed ->
               services.clock().monotonicNanos() - failed.atNanos >= RETRY_NANOS;
           case Check.Passed passed ->
-              (bytes > splitBytes() && passed.bytes <= splitBytes())
-                  || (bytes > ownRangeBytes
-                      && Math.abs(bytes - passed.bytes) > passed.bytes / RESCAN_PART);
+              bytes > splitBytes()
+                  && (passed.bytes <= splitBytes()
+                      || Math.abs(bytes - passed.bytes) > passed.bytes / RESCAN_PART);
         };
   }
 
@@ -262,8 +262,8 @@ final class SplitQueue {
     }
     long bytes = replica.size().statistics().totalBytes();
     Key at =
-        new SplitDecider(services.engine(), services.clock(), splitBytes(), ownRangeBytes)
-            .splitKey(range.span(), bytes);
+        new SplitDecider(services.engine(), services.clock(), splitBytes())
+            .splitKey(range.span(), bytes, replica.sampledCommits());
     if (at == null) {
       checks.put(range.id(), new Check.Passed(range.epoch().span(), bytes));
       return true;

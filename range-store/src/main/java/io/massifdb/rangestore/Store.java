@@ -108,10 +108,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     directory = new DirectoryPublisher(ports.sender(), seams.clock());
     merges =
         new MergeQueue(
-            services,
-            this::present,
-            configuration.mergeBytes(),
-            configuration.splitCheckInterval());
+            services, this::present, configuration.merges(), configuration.splitCheckInterval());
     strays = new StrayReplicas(services, this::present, configuration.splitCheckInterval());
     upkeep = new StoreUpkeep(services, ports.horizon(), configuration.mvcc(), replicas::values);
     loop =

@@ -11,9 +11,8 @@ import java.time.Duration;
 /**
  * The settings of a node's store.
  *
- * @param splitBytes a range larger than this is split in the middle
- * @param ownRangeBytes a table larger than this gets ranges of its own
- * @param mergeBytes neighbours that together take no more are merged; 0: none are
+ * @param splitBytes a range larger than this is split
+ * @param merges whether small neighbours are merged in the background
  * @param splitCheckInterval how often sizes are looked at
  * @param mvcc how long old versions are kept and how far behind ranges close
  * @param rows how much of what scans read stays in memory
@@ -25,8 +24,7 @@ public record StoreConfiguration(
     LoopSettings loop,
     LogSettings log,
     long splitBytes,
-    long ownRangeBytes,
-    long mergeBytes,
+    boolean merges,
     Duration splitCheckInterval,
     MvccSettings mvcc,
     RowCacheSettings rows,
@@ -37,9 +35,8 @@ public record StoreConfiguration(
         ReplicaSettings.defaults(),
         LoopSettings.DEFAULT,
         LogSettings.DEFAULT,
-        64L << 20,
-        1L << 20,
-        1L << 18,
+        StoreSettings.SPLIT_SIZE.defaultValue(),
+        /* merges= */ true,
         Duration.ofSeconds(10),
         MvccSettings.DEFAULT,
         RowCacheSettings.DEFAULT,

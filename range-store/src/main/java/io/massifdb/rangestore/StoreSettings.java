@@ -15,14 +15,14 @@ public final class StoreSettings {
           SettingText.DURATION_MAX,
           "how long old versions can be read (flag --gc-ttl)");
 
-  /** From 1 MiB on, the halves of a range are too large to be merged again. */
   public static final ClusterSetting<Long> SPLIT_SIZE =
       ClusterSetting.bytes(
           "range.split_size",
-          64L << 20,
+          512L << 20,
           1L << 20,
           1L << 30,
-          "ranges above this size are split (flag --range-split-bytes)");
+          "ranges above this size are split, and neighbours below a quarter of it merged (flag"
+              + " --range-split-bytes)");
 
   public static final List<ClusterSetting<?>> ALL = List.of(GC_TTL, SPLIT_SIZE);
 

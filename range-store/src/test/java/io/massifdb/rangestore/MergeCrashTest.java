@@ -193,7 +193,7 @@ class MergeCrashTest {
   @Test
   void smallNeighboursAreMergedByThemselvesButNotOverABorderByHand() {
     StoreWorld world = new StoreWorld(9);
-    world.mergeBytes = 2_000;
+    world.merges = true;
     world.cluster(3);
     world.write("a", "1");
     world.write("x", "2");

@@ -36,7 +36,7 @@ class SplitCrashTest {
       StoreWorld world = new StoreWorld(2000 + seed);
       world.loop = world.loop.withLimits(2_000, 4_000, Duration.ofSeconds(3), 1_000);
       world.splitBytes = 1 << 20;
-      world.ownRangeBytes = 1 << 20;
+
       world.cluster(3);
       world.write("a", "1");
       world.write("x", "2");

@@ -29,27 +29,40 @@ class SplitDeciderTest {
   private final MemoryEngine engine = new MemoryEngine();
   private final SplitDecider decider =
       new SplitDecider(
-          engine,
-          new VirtualClock(timeline, new SimulatedScheduler(timeline, "test")),
-          50_000,
-          10_000);
+          engine, new VirtualClock(timeline, new SimulatedScheduler(timeline, "test")), 50_000);
 
   @Test
-  void smallTablesShareARange() {
-    fill(100, 3);
+  void tablesShareARangeUpToItsLimit() {
+    fill(100, 40);
     fill(101, 3);
     assertThat(splitKey(TABLES)).isNull();
   }
 
   @Test
-  void aTableThatOutgrowsTheSharedRangeGetsItsOwn() {
-    fill(100, 3);
+  void theTableBorderNearestToTheMiddleIsTaken() {
+    fill(100, 25);
     fill(101, 20);
+    fill(102, 35);
+    assertThat(splitKey(TABLES)).isEqualTo(Key.of(102));
+  }
+
+  @Test
+  void aTableBorderFarFromTheMiddleIsNot() {
+    fill(100, 3);
+    fill(101, 74);
     fill(102, 3);
-    assertThat(splitKey(TABLES)).isEqualTo(Key.of(101));
-    KeySpan rest = new KeySpan(Key.of(101), Key.MAX);
-    assertThat(splitKey(rest)).isEqualTo(Key.of(102));
-    assertThat(splitKey(new KeySpan(Key.of(101), Key.of(102)))).isNull();
+    assertThat(splitKey(TABLES)).isEqualTo(Key.of(101, 1, 37));
+  }
+
+  @Test
+  void bordersThatCommitsCrossAreAvoided() {
+    fill(100, 25);
+    fill(101, 20);
+    fill(102, 35);
+    assertThat(splitKey(TABLES, new KeySpan(Key.of(101, 1, 3), Key.of(102, 1, 2))))
+        .isEqualTo(Key.of(101));
+    assertThat(splitKey(TABLES, new KeySpan(Key.of(100, 1, 3), Key.of(102, 1, 2))))
+        .isEqualTo(Key.of(102, 1, 5));
   }
 
   @Test
@@ -61,7 +74,8 @@ class SplitDeciderTest {
     VirtualClock clock = new VirtualClock(timeline, new SimulatedScheduler(timeline, "watched"));
 
     KeySpan inside = new KeySpan(Key.of(100, 1, 5), Key.of(100, 1, 25));
-    assertThat(new SplitDecider(watched, clock, 50_000, 10_000).splitKey(inside, 20_000)).isNull();
+    assertThat(new SplitDecider(watched, clock, 50_000).splitKey(inside, 20_000, List.of()))
+        .isNull();
     assertThat(calls).doesNotContain("iterator");
   }
 
@@ -76,7 +90,7 @@ class SplitDeciderTest {
 
   @Test
   void idsOfSeveralBytesArePrefixesToo() {
-    fill(100, 3);
+    writeRows(Key.of(241, 3, 231), 40);
     writeRows(Key.of(241, 3, 232), 20); // table 1000
     assertThat(splitKey(TABLES)).isEqualTo(Key.of(241, 3, 232));
   }
@@ -106,9 +120,10 @@ class SplitDeciderTest {
     assertThat(splitKey(new KeySpan(Key.of(100), Key.of(101)))).isNull();
   }
 
-  private @Nullable Key splitKey(KeySpan range) {
+  private @Nullable Key splitKey(KeySpan range, KeySpan... commits) {
     try {
-      return decider.splitKey(range, StatisticsScan.count(engine, range).totalBytes());
+      return decider.splitKey(
+          range, StatisticsScan.count(engine, range).totalBytes(), List.of(commits));
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

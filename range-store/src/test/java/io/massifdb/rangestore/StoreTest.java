@@ -75,7 +75,7 @@ class StoreTest extends StoreWorld {
     ingest(0);
     ingest(1);
     ingest(2);
-    timeline.runFor(Duration.ofSeconds(5)); // the table gets a range of its own
+    timeline.runFor(Duration.ofSeconds(5)); // the range is counted
     for (int batch = 3; batch < 24; batch++) {
       ingest(batch);
       for (ReplicaStatus status : nodes.getFirst().store.replicas()) {

@@ -52,8 +52,7 @@ class StoreWorld {
   private final AtomicLong oracle = new AtomicLong(1000);
   final List<Node> nodes = new ArrayList<>();
   long splitBytes = 20_000;
-  long ownRangeBytes = 5_000;
-  long mergeBytes;
+  boolean merges;
   LoopSettings loop = LoopSettings.DEFAULT;
 
   StoreWorld(long seed) {
@@ -90,8 +89,7 @@ class StoreWorld {
               loop,
               defaults.log(),
               splitBytes,
-              ownRangeBytes,
-              mergeBytes,
+              merges,
               Duration.ofSeconds(1),
               MvccSettings.DEFAULT,
               defaults.rows(),

@@ -2,6 +2,7 @@ package io.massifdb.server;
 
 import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.rangestore.MvccSettings;
+import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.loop.LeaseSettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.NodeMemory;
@@ -50,7 +51,7 @@ public record NodeConfiguration(
     Advertised advertised,
     TelemetrySettings telemetry,
     DirectoryRules backups) {
-  public static final long RANGE_SPLIT_BYTES = 64L << 20;
+  public static final long RANGE_SPLIT_BYTES = StoreSettings.SPLIT_SIZE.defaultValue();
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();
 

@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * Finds the key that divides the load of a hot range. It chooses a key from one window of sampled
  * batches and offers it only if the next window confirms it. So it offers none for a single hot
  * key, for a tail that moves on, or where many batches would reach across the border: those would
- * become commits in two phases. It takes samples only while the range is hot. Not thread-safe.
+ * become commits in two phases. While the range is not hot, it keeps only a few commits, for a
+ * split by size. Not thread-safe.
  */
 public final class SplitFinder {
   private static final long WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
   private static final int SAMPLES_MIN = 64;
   private static final int SAMPLES_MAX = 128;
   private static final int CANDIDATES = 8;
+  private static final int COMMITS_MAX = 32;
 
   /** Each side gets at least one batch in so many. */
   private static final int SIDE_PART = 4;
@@ -31,6 +33,7 @@ public final class SplitFinder {
   private record Sample(Key start, Key end, boolean writes) {}
 
   private final Deque<Sample> samples = new ArrayDeque<>(0);
+  private final Deque<KeySpan> commits = new ArrayDeque<>(0);
   private final Function<Key, @Nullable Key> rowFrom;
   private boolean hot;
   private long sinceNanos;
@@ -45,7 +48,8 @@ public final class SplitFinder {
   }
 
   public void sample(List<Request> batch, boolean writes) {
-    if (!hot) {
+    boolean isCommit = batch.getLast() instanceof Request.EndTransaction;
+    if (!hot && !isCommit) {
       return;
     }
     Key start = Key.MAX;
@@ -55,10 +59,24 @@ public final class SplitFinder {
       start = span.start().compareTo(start) < 0 ? span.start() : start;
       end = span.end().compareTo(end) > 0 ? span.end() : end;
     }
-    if (samples.size() == SAMPLES_MAX) {
-      samples.removeFirst();
+    if (isCommit) {
+      keep(commits, new KeySpan(start, end), COMMITS_MAX);
     }
-    samples.addLast(new Sample(start, end, writes));
+    if (hot) {
+      keep(samples, new Sample(start, end, writes), SAMPLES_MAX);
+    }
+  }
+
+  private static <T> void keep(Deque<T> newest, T sample, int max) {
+    if (newest.size() == max) {
+      newest.removeFirst();
+    }
+    newest.addLast(sample);
+  }
+
+  /** From the first to the last key of the commits that were sampled last. */
+  public List<KeySpan> commits() {
+    return List.copyOf(commits);
   }
 
   /** Returns the confirmed key, or null. */

@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.RangeLoad;
@@ -78,6 +79,15 @@ final class LoadMeter {
       var _ = read(nowNanos);
       return busyNanos != null
           && nowNanos - busyNanos < settings.get(LoadSettings.MERGE_DELAY).toNanos();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  List<KeySpan> sampledCommits() {
+    lock.lock();
+    try {
+      return finder.commits();
     } finally {
       lock.unlock();
     }

@@ -160,6 +160,11 @@ public final class Replica {
     return load.wasBusy(services.clock().monotonicNanos());
   }
 
+  /** From the first to the last key of some recent commits. */
+  public List<KeySpan> sampledCommits() {
+    return load.sampledCommits();
+  }
+
   private @Nullable Key rowFrom(Key key) {
     RangeState state = applier.stateOrNull();
     if (state == null || key.compareTo(Keys.TABLES_START) < 0) {

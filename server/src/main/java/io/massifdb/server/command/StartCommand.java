@@ -77,7 +77,7 @@ public final class StartCommand implements Callable<Integer> {
       paramLabel = "SIZE",
       converter = SizeConverter.class,
       description =
-          "split ranges above this size (default 64 MiB); the cluster setting range.split_size"
+          "split ranges above this size (default 512 MiB); the cluster setting range.split_size"
               + " wins")
   private long rangeSplitBytes = NodeConfiguration.RANGE_SPLIT_BYTES;
 

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.SettingOverride;
 import io.massifdb.rangestore.MvccSettings;
+import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
@@ -16,8 +17,6 @@ import java.util.function.Consumer;
 
 /**
  * @param rangeSplitBytes a range above this is split
- * @param ownRangeBytes a table above this gets a range of its own
- * @param mergeBytes neighbouring ranges that together take no more are merged; 0: none are
  * @param splitCheckInterval how often sizes are looked at
  * @param queryMemoryBytes what all queries of the node may hold together
  * @param recordTimeout silence after which a transaction's gateway counts as gone; the same on all
@@ -38,8 +37,6 @@ import java.util.function.Consumer;
  */
 public record NodeSettings(
     long rangeSplitBytes,
-    long ownRangeBytes,
-    long mergeBytes,
     Duration splitCheckInterval,
     long queryMemoryBytes,
     Duration recordTimeout,
@@ -55,13 +52,10 @@ public record NodeSettings(
     AdmissionSettings admission,
     long slowStatementMillis,
     List<SettingOverride<?>> overrides) {
-  private static final int MERGED_PART_OF_OWN = 4;
 
   public static final NodeSettings DEFAULT =
       new NodeSettings(
-          64L << 20,
-          1L << 20,
-          (1L << 20) / MERGED_PART_OF_OWN,
+          StoreSettings.SPLIT_SIZE.defaultValue(),
           Duration.ofSeconds(10),
           256L << 20,
           Duration.ofSeconds(5),
@@ -78,17 +72,8 @@ public record NodeSettings(
           -1,
           List.of());
 
-  /** Also merges only what is far from being split again. */
   public NodeSettings withRangeSplitBytes(long bytes) {
-    return with(it -> {
-      it.rangeSplitBytes = bytes;
-      it.ownRangeBytes = Math.min(ownRangeBytes, bytes);
-      it.mergeBytes = Math.min(mergeBytes, it.ownRangeBytes / MERGED_PART_OF_OWN);
-    });
-  }
-
-  public NodeSettings withMergeBytes(long bytes) {
-    return with(it -> it.mergeBytes = bytes);
+    return with(it -> it.rangeSplitBytes = bytes);
   }
 
   public NodeSettings withSplitCheckInterval(Duration interval) {
@@ -168,8 +153,7 @@ public record NodeSettings(
   /** The settings while some of them are being replaced. */
   private static final class Draft {
     long rangeSplitBytes;
-    long ownRangeBytes;
-    long mergeBytes;
+
     Duration splitCheckInterval;
     long queryMemoryBytes;
     Duration recordTimeout;
@@ -188,8 +172,7 @@ public record NodeSettings(
 
     Draft(NodeSettings from) {
       rangeSplitBytes = from.rangeSplitBytes;
-      ownRangeBytes = from.ownRangeBytes;
-      mergeBytes = from.mergeBytes;
+
       splitCheckInterval = from.splitCheckInterval;
       queryMemoryBytes = from.queryMemoryBytes;
       recordTimeout = from.recordTimeout;
@@ -210,8 +193,6 @@ public record NodeSettings(
     NodeSettings settings() {
       return new NodeSettings(
           rangeSplitBytes,
-          ownRangeBytes,
-          mergeBytes,
           splitCheckInterval,
           queryMemoryBytes,
           recordTimeout,
