@@ -59,6 +59,12 @@ final class Cluster {
                   + " massif.node",
           SqlStates.INVALID_URL);
     }
+    if (preferences.homeOf() != null && (!discover || together == 0)) {
+      throw new SQLException(
+          "property massif.preferHome needs a remote database, massif.discover=true and"
+              + " massif.loadBalance=true",
+          SqlStates.INVALID_URL);
+    }
     this.topology = discover ? Topology.of(preferences) : null;
   }
 
@@ -182,6 +188,7 @@ final class Cluster {
   void heardFrom(Physical physical) {
     if (topology != null && physical.node() != null) {
       topology.heard(physical.node(), physical.nodes(), url.properties());
+      topology.heardOfHome(physical.connection().getParameterStatus("massif.home"));
     }
   }
 

@@ -41,6 +41,8 @@ enum DriverOption {
       "32",
       "So many connections in a row go to the same host, where their data comes to; 1: each to"
           + " another"),
+  PREFER_HOME(
+      "massif.preferHome", "false", "Fill the home node of the database first, while it has one"),
   CONNECT_STAGGER_MILLIS(
       "massif.connectStaggerMillis",
       "250",

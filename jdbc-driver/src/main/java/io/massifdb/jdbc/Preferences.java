@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a URL says about where its connections go. Connections with equal preferences share one
@@ -14,9 +15,14 @@ import java.util.TreeMap;
  * @param zones the best first
  * @param together see {@link Shares}; 0 for no balancing
  * @param way the properties of TLS and sockets, under which an address is reachable or not
+ * @param homeOf the database whose home node comes first; null for none
  */
 record Preferences(
-    List<HostAddress> hosts, List<String> zones, int together, Map<String, String> way) {
+    List<HostAddress> hosts,
+    List<String> zones,
+    int together,
+    Map<String, String> way,
+    @Nullable String homeOf) {
 
   static Preferences of(MassifUrl url, int together) throws SQLException {
     Properties properties = url.properties();
@@ -39,6 +45,11 @@ record Preferences(
       }
       zones.add(zone.strip());
     }
-    return new Preferences(url.hosts(), zones, together, way);
+    return new Preferences(
+        url.hosts(),
+        zones,
+        together,
+        way,
+        DriverOption.PREFER_HOME.isTrue(properties) ? url.database() : null);
   }
 }

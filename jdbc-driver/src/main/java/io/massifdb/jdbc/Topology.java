@@ -45,6 +45,7 @@ final class Topology {
   private String cluster = "";
   private long emptyNanos;
   private boolean warnedOfZone;
+  private final ReportedHome home = new ReportedHome();
   private volatile String lastReport = "";
 
   private Topology(Preferences preferences) {
@@ -83,6 +84,13 @@ final class Topology {
   void heard(NodeName from, String report, Properties way) {
     if (!report.equals(lastReport)) {
       learn(from, report, way);
+    }
+  }
+
+  /** Called after every statement. */
+  void heardOfHome(@Nullable String node) {
+    if (preferences.homeOf() != null) {
+      home.heard(node == null ? "" : node, System.nanoTime());
     }
   }
 
@@ -310,9 +318,13 @@ final class Topology {
   }
 
   private List<KnownNode> usable(long now) {
+    String first = home.node();
     return nodes.values().stream()
         .filter(node -> node.isUsable(now))
-        .sorted(Comparator.comparingLong(this::rank))
+        .sorted(
+            Comparator.comparing((KnownNode node) ->
+                    first.isEmpty() || !first.equals(Integer.toString(node.name.id())))
+                .thenComparingLong(this::rank))
         .toList();
   }
 

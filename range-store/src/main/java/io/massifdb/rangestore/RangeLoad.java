@@ -1,6 +1,9 @@
 package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.NodeId;
+import java.util.Collections;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,14 +13,26 @@ import org.jspecify.annotations.Nullable;
  *     most requests if there is one; null without load
  * @param mostlyOneKey more than half of the sample is that very key
  * @param splitKey divides the load; null if no key does, or the range is not hot
+ * @param gateways the commits and reads by key that each node sends; empty from older nodes
  */
 public record RangeLoad(
     float reads,
     float writes,
     @Nullable Key medianKey,
     boolean mostlyOneKey,
-    @Nullable Key splitKey) {
+    @Nullable Key splitKey,
+    SortedMap<NodeId, Float> gateways) {
   public static final RangeLoad NONE = new RangeLoad(0, 0, null, false, null);
+
+  /** Of which the gateways are not known. */
+  public RangeLoad(
+      float reads,
+      float writes,
+      @Nullable Key medianKey,
+      boolean mostlyOneKey,
+      @Nullable Key splitKey) {
+    this(reads, writes, medianKey, mostlyOneKey, splitKey, Collections.emptySortedMap());
+  }
 
   public float requests() {
     return reads + writes;

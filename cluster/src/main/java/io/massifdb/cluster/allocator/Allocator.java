@@ -54,12 +54,16 @@ public final class Allocator implements AutoCloseable {
   private final Surroundings surroundings;
   private final Survey survey;
   private final OracleDemand demand = new OracleDemand();
+  private final Homes homes = new Homes();
   private final Duration quietPause;
   private final Map<Long, Move> underWay = new ConcurrentSkipListMap<>();
   private Map<NodeId, NodeStanding> lookedAtStandings = Map.of();
   private SpanPlacements lookedAtPlacements = SpanPlacements.DEFAULT;
   private boolean quiet;
   private long lookedNanos;
+  private volatile Published published = new Published(Map.of(), 0);
+
+  private record Published(Map<String, NodeId> homes, long nanos) {}
 
   /**
    * @param status asks all nodes, which costs them something; blocks
@@ -102,6 +106,17 @@ public final class Allocator implements AutoCloseable {
     rounds.close();
   }
 
+  /**
+   * The home node of each database that has one, by name. They outlast this node's turn by a few
+   * rounds, until the next allocator has found them again. Any thread.
+   */
+  public Map<String, NodeId> homes() {
+    Published last = published;
+    return clock.monotonicNanos() - last.nanos > settings.interval().toNanos() * LOOKS_LEFT_OUT
+        ? Map.of()
+        : last.homes;
+  }
+
   private void round() {
     long now = clock.monotonicNanos();
     NodeId drawsMost = demand.look(drawn.get(), now);
@@ -114,12 +129,14 @@ public final class Allocator implements AutoCloseable {
     if (quiet
         && placements.equals(lookedAtPlacements)
         && drawsMost == null
+        && !demand.isInUse()
         && now - lookedNanos < pauseNanos
         && standings.get().equals(lookedAtStandings)) {
       return;
     }
     if (now - lookedNanos > settings.interval().multipliedBy(LOOKS_LEFT_OUT).toNanos()) {
       survey.memory().forgetOverloads();
+      homes.forgetChoices();
     }
     lookedAtPlacements = placements;
     lookedAtStandings = standings.get();
@@ -135,8 +152,17 @@ public final class Allocator implements AutoCloseable {
                 surroundings.settings().isLoaded() && silences.of(node).compareTo(deadAfter) > 0,
             drawsMost,
             lookedNanos);
-    List<Move> moves = Allocation.decide(view, settings, underWay);
-    quiet = moves.isEmpty() && underWay.isEmpty() && !survey.memory().isWatching();
+    double homeLoad =
+        Thresholds.homeLoad(
+            surroundings.settings(), surroundings.hosts().getAsInt(), surroundings.processors());
+    Homes.Decision decision = homes.round(view, survey.uses(report, view), homeLoad, lookedNanos);
+    published = new Published(decision.ofDatabases(), lookedNanos);
+    List<Move> moves = Allocation.decide(view.withHomes(decision.ofRanges()), settings, underWay);
+    quiet =
+        moves.isEmpty()
+            && underWay.isEmpty()
+            && !survey.memory().isWatching()
+            && !homes.isWatching();
     for (Move move : moves) {
       if (!rounds.isClosed() && underWay.putIfAbsent(move.range(), move) == null) {
         scheduler.spawn("allocator move", () -> carryOut(move));

@@ -56,6 +56,9 @@ final class Balance {
     List<Range> ranges =
         draft.freeOn(giver).stream()
             .filter(range -> !giver.equals(range.leaseholder()) || !draft.loads().isWarm(range))
+            .filter(range ->
+                !(draft.view().homes().get(range.id()) instanceof Homes.Home home
+                    && home.node().equals(giver)))
             .sorted(
                 Comparator.comparing((Range range) -> giver.equals(range.leaseholder()))
                     .thenComparingLong(range -> -range.id()))

@@ -3,10 +3,12 @@ package io.massifdb.cluster.allocator;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.seam.Disk;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param drawsMost the node that needs the timestamp oracle much more than the one which has it
  * @param overloaded nodes that have been so for long enough
+ * @param homes of the ranges that have one, by id
  */
 record ClusterView(
     Map<NodeId, Health> nodes,
@@ -25,7 +28,8 @@ record ClusterView(
     List<Range> ranges,
     @Nullable NodeId drawsMost,
     Set<NodeId> overloaded,
-    Thresholds thresholds) {
+    Thresholds thresholds,
+    Map<Long, Homes.Home> homes) {
   /**
    * @param disk null if unknown
    */
@@ -109,7 +113,28 @@ record ClusterView(
   }
 
   ClusterView withOverloaded(Set<NodeId> lasting) {
-    return new ClusterView(nodes, sites, ranges, drawsMost, lasting, thresholds);
+    return new ClusterView(nodes, sites, ranges, drawsMost, lasting, thresholds, homes);
+  }
+
+  ClusterView withHomes(Map<Long, Homes.Home> decided) {
+    return new ClusterView(nodes, sites, ranges, drawsMost, overloaded, thresholds, decided);
+  }
+
+  /** Where requests to the range cost the fewest messages; null: anywhere. */
+  @Nullable NodeId nearest(Range range) {
+    Homes.Home home = homes.get(range.id);
+    if (home != null) {
+      return home.node();
+    }
+    return range.id == RangeId.SYSTEM.value() ? drawsMost : range.wantedBy;
+  }
+
+  /** Whether the range's zone configuration likes the node as much as its leaseholder. */
+  boolean suits(NodeId node, Range range) {
+    Placement placement = range.placement;
+    return placement.admits(locality(node))
+        && placement.leaseRank(locality(node))
+            <= placement.leaseRank(locality(Objects.requireNonNull(range.leaseholder)));
   }
 
   /** In the order of their numbers. */

@@ -5,6 +5,7 @@ import io.massifdb.cluster.allocator.ClusterView.Range;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.placement.Placement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,5 +198,18 @@ final class Draft {
     boolean worse =
         Fit.of(view, placement, range.voters()).isBetterThan(Fit.of(view, placement, wanted));
     return worse ? Optional.empty() : Optional.of(wanted);
+  }
+
+  /** The voters with the newcomer in place of the fullest one that can go; empty if none can. */
+  Optional<Set<NodeId>> withVoter(Range range, NodeId newcomer) {
+    if (!disks.hasRoom(newcomer, range)) {
+      return Optional.empty();
+    }
+    return range.voters().stream()
+        .sorted(
+            Comparator.comparingInt((NodeId node) -> -replicasOn(node))
+                .thenComparing(Comparator.naturalOrder()))
+        .flatMap(leaver -> exchanged(range, leaver, newcomer).stream())
+        .findFirst();
   }
 }

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where leases go, each rule within what the earlier ones allow: away from nodes that are leaving
- * or draining; to the best lease preference; to the node from which nearly all requests come; and,
- * after {@link LoadBalance}, from a node with many to one with fewer while they differ by more than
- * the slack. The lease of the system range, with which the oracle moves, follows the timestamps
- * that are drawn instead of requests and numbers.
+ * or draining; to the best lease preference; to the node from which nearly all requests come, or
+ * else to the {@link Homes home} of their database; and, after {@link LoadBalance}, from a node
+ * with many to one with fewer while they differ by more than the slack. The lease of the system
+ * range, with which the oracle moves, follows a home that has nearly all load, or else the
+ * timestamps that are drawn instead of requests and numbers.
  */
 final class Leases {
   private Leases() {}
@@ -43,17 +43,32 @@ final class Leases {
       }
     }
     for (Range range : draft.free()) {
-      NodeId home = home(draft, range);
-      if (home != null && draft.mayTransfer() && draft.mayLead(home, range)) {
-        heir(draft, range, home::equals)
-            .ifPresent(_ -> transfer(draft, range, home, "nearly all requests come from " + home));
+      NodeId nearest = draft.view().nearest(range);
+      if (nearest != null
+          && !nearest.equals(range.leaseholder())
+          && draft.view().health(nearest) == Health.LIVE
+          && draft.mayLead(nearest, range)) {
+        bring(draft, range, nearest);
       }
     }
   }
 
-  /** Where requests to the range cost the fewest messages; null: anywhere. */
-  private static @Nullable NodeId home(Draft draft, Range range) {
-    return range.id() == RangeId.SYSTEM.value() ? draft.view().drawsMost() : range.wantedBy();
+  /** The leases of a database move in one round, since a part of them gains little. */
+  private static void bring(Draft draft, Range range, NodeId to) {
+    Homes.Home home = draft.view().homes().get(range.id());
+    if (home == null ? !draft.mayTransfer() : !draft.mayTransferInHaste()) {
+      return;
+    }
+    String why = home == null ? "nearly all requests come from " + to : to + " is the home node";
+    if (range.voters().contains(to)) {
+      transfer(draft, range, to, why);
+    } else if (home != null && home.isSettled()) {
+      draft
+          .withVoter(range, to)
+          .ifPresent(wanted ->
+              draft.add(
+                  new Move.Change(range.id(), range.start(), range.voters(), wanted, to, why)));
+    }
   }
 
   /** Of the other live voters the most preferred, and then the one with the fewest leases. */
@@ -76,7 +91,7 @@ final class Leases {
       NodeId holder = Objects.requireNonNull(range.leaseholder());
       if (draft.mayTransfer()
           && range.id() != RangeId.SYSTEM.value()
-          && !holder.equals(range.wantedBy())) {
+          && !holder.equals(draft.view().nearest(range))) {
         heir(draft, range, node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
             .filter(heir -> counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack)
             .ifPresent(

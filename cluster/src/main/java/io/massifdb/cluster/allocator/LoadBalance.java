@@ -49,7 +49,9 @@ final class LoadBalance {
     }
     Map<NodeId, List<Range>> byHolder = new HashMap<>();
     for (Range range : draft.free()) {
-      if (draft.loads().isWarm(range) && range.id() != RangeId.SYSTEM.value()) {
+      if (draft.loads().isWarm(range)
+          && range.id() != RangeId.SYSTEM.value()
+          && !draft.view().homes().containsKey(range.id())) {
         byHolder
             .computeIfAbsent(Objects.requireNonNull(range.leaseholder()), _ -> new ArrayList<>())
             .add(range);
@@ -104,22 +106,12 @@ final class LoadBalance {
       if (toVoter) {
         return new Move.Transfer(range.id(), range.start(), taker, why);
       }
-      Optional<Set<NodeId>> wanted =
-          draft.disks().hasRoom(taker, range) ? withVoter(range, taker) : Optional.empty();
+      Optional<Set<NodeId>> wanted = draft.withVoter(range, taker);
       if (wanted.isPresent()) {
         return new Move.Change(range.id(), range.start(), range.voters(), wanted.get(), taker, why);
       }
     }
     return null;
-  }
-
-  private Optional<Set<NodeId>> withVoter(Range range, NodeId taker) {
-    return range.voters().stream()
-        .sorted(
-            Comparator.comparingInt((NodeId node) -> -draft.replicasOn(node))
-                .thenComparing(Comparator.naturalOrder()))
-        .flatMap(leaver -> draft.exchanged(range, leaver, taker).stream())
-        .findFirst();
   }
 
   private void split() {

@@ -2,6 +2,7 @@ package io.massifdb.cluster.allocator;
 
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.rangestore.RangeLoad;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +32,17 @@ final class LoadMemory {
       return gateway;
     }
     Wish wish = wishes.get(range.id());
-    return wish != null && wish.gateway.equals(range.leaseholder()) ? wish.gateway : null;
+    return wish != null
+            && wish.gateway.equals(range.leaseholder())
+            && !isOutnumbered(wish.gateway, range.load())
+        ? wish.gateway
+        : null;
+  }
+
+  private static boolean isOutnumbered(NodeId gateway, @Nullable RangeLoad load) {
+    return load != null
+        && 2 * load.gateways().getOrDefault(gateway, 0f)
+            < load.gateways().values().stream().mapToDouble(Float::doubleValue).sum();
   }
 
   /** Returns those of the nodes that have been overloaded in every round for so long. */

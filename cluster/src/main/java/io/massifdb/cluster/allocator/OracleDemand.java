@@ -23,6 +23,10 @@ final class OracleDemand {
 
   private static final double TIMES_MORE = 1.25;
 
+  /** More draws per second than this are not the upkeep of an idle cluster. */
+  private static final long IN_USE_PER_SECOND = 10;
+
+  private boolean isInUse;
   private DrawnTimestamps before = new DrawnTimestamps(0, Map.of());
   private long beforeNanos;
   private @Nullable NodeId seen;
@@ -46,10 +50,18 @@ final class OracleDemand {
             .max(Comparator.comparingLong(Map.Entry::getValue))
             .map(Map.Entry::getKey)
             .orElse(null);
+    isInUse =
+        drawn.here() - before.here() + draws.values().stream().mapToLong(Long::longValue).sum()
+            > IN_USE_PER_SECOND * seconds;
     boolean again = most != null && most.equals(seen);
     before = drawn;
     beforeNanos = nowNanos;
     seen = most;
     return again ? most : null;
+  }
+
+  /** Whether clients were at work before the last look. */
+  boolean isInUse() {
+    return isInUse;
   }
 }

@@ -1,7 +1,9 @@
 package io.massifdb.cluster.allocator;
 
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param placements null until the node has read the catalog
  * @param hosts how many machines the members run on
+ * @param processors of this node; the others are taken to have as many
+ * @param databaseOf the name of the database that a key belongs to; null if there is none
  */
 public record Surroundings(
-    Supplier<@Nullable SpanPlacements> placements, ClusterSettings settings, IntSupplier hosts) {}
+    Supplier<@Nullable SpanPlacements> placements,
+    ClusterSettings settings,
+    IntSupplier hosts,
+    int processors,
+    Function<Key, @Nullable String> databaseOf) {}

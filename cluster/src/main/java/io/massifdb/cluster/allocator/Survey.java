@@ -67,9 +67,26 @@ final class Survey {
             report.ranges().stream().map(range -> range(range, placements, nowNanos)).toList(),
             drawsMost,
             Set.of(),
-            Thresholds.of(surroundings.settings(), surroundings.hosts().getAsInt()));
+            Thresholds.of(surroundings.settings(), surroundings.hosts().getAsInt()),
+            Map.of());
     Duration patience = surroundings.settings().get(Thresholds.LOAD_PATIENCE);
     return view.withOverloaded(memory.round(new Loads(view).overloaded(), patience, nowNanos));
+  }
+
+  /** By database name. A range counts for the database that gets most of its requests. */
+  Map<String, DatabaseLoad> uses(StatusReport report, ClusterView view) {
+    Map<String, DatabaseLoad> uses = new TreeMap<>();
+    for (int i = 0; i < view.ranges().size(); i++) {
+      Range range = view.ranges().get(i);
+      RangeLoad load = Objects.requireNonNullElse(report.ranges().get(i).load(), RangeLoad.NONE);
+      Key key = load.medianKey();
+      String database =
+          key == null || load.gateways().isEmpty() ? null : surroundings.databaseOf().apply(key);
+      if (database != null && range.leaseholder() != null) {
+        uses.computeIfAbsent(database, _ -> new DatabaseLoad()).add(range, load.gateways());
+      }
+    }
+    return uses;
   }
 
   private static Health health(

@@ -73,8 +73,14 @@ public record Thresholds(
           1,
           "the difference between the parts in use of two disks that moves nothing");
 
+  public static final ClusterSetting<Boolean> HOMES =
+      ClusterSetting.bool(
+          "allocator.home_nodes",
+          true,
+          "whether the leases that a database uses gather on one node while that can serve them");
   public static final List<ClusterSetting<?>> SETTINGS =
       List.of(
+          HOMES,
           BALANCE_LOAD,
           LOAD,
           LOAD_TOLERANCE,
@@ -86,19 +92,34 @@ public record Thresholds(
 
   /** Nodes on one host share its processors: to spread the load would only add messages. */
   static Thresholds of(ClusterSettings settings, int hosts) {
-    boolean tuned =
-        settings.source(LOAD) != ClusterSettings.Source.DEFAULT
-            || settings.source(LoadSettings.SPLIT_LOAD) != ClusterSettings.Source.DEFAULT;
+
     String mode = settings.get(BALANCE_LOAD);
     double splitLoad = settings.get(LoadSettings.SPLIT_LOAD).doubleValue();
     return new Thresholds(
         // A node of an earlier version would merge at once what was split by load.
         settings.isActive(FormatFeature.PLACEMENT)
-            && (mode.equals("auto") ? hosts > 1 || tuned : mode.equals("on")),
+            && (mode.equals("auto") ? hosts > 1 || isTuned(settings) : mode.equals("on")),
         splitLoad,
         Math.min(settings.get(LOAD).doubleValue(), splitLoad),
         settings.get(LOAD_TOLERANCE),
         settings.get(DISK),
         settings.get(DISK_TOLERANCE));
+  }
+
+  private static boolean isTuned(ClusterSettings settings) {
+    return settings.source(LOAD) != ClusterSettings.Source.DEFAULT
+        || settings.source(LoadSettings.SPLIT_LOAD) != ClusterSettings.Source.DEFAULT;
+  }
+
+  /** The requests per second up to which a node may be the home of databases. */
+  static double homeLoad(ClusterSettings settings, int hosts, int processors) {
+    if (!settings.get(HOMES)) {
+      return 0;
+    }
+    Thresholds thresholds = of(settings, hosts);
+    if (hosts <= 1 && !thresholds.byLoad) {
+      return Double.POSITIVE_INFINITY;
+    }
+    return isTuned(settings) ? thresholds.load : thresholds.load * processors;
   }
 }

@@ -39,6 +39,7 @@ import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.rangestore.RangeLoad;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Messages of the channel CLUSTER to bytes and back; also the format of the identity file. */
@@ -318,7 +319,9 @@ public final class ClusterMessageCodec {
   private static Range.Load load(RangeLoad load) {
     Key median = load.medianKey();
     Key split = load.splitKey();
-    return Range.Load.newBuilder()
+    Range.Load.Builder encoded = Range.Load.newBuilder();
+    load.gateways().forEach((node, rate) -> encoded.putGateways(node.value(), rate));
+    return encoded
         .setReadsPerSecond(load.reads())
         .setWritesPerSecond(load.writes())
         .setMedianKey(median == null ? ByteString.EMPTY : ByteString.copyFrom(median.bytes()))
@@ -328,12 +331,15 @@ public final class ClusterMessageCodec {
   }
 
   private static RangeLoad load(Range.Load load) {
+    SortedMap<NodeId, Float> gateways = new TreeMap<>();
+    load.getGatewaysMap().forEach((node, rate) -> gateways.put(new NodeId(node), rate));
     return new RangeLoad(
         load.getReadsPerSecond(),
         load.getWritesPerSecond(),
         load.getMedianKey().isEmpty() ? null : new Key(load.getMedianKey().toByteArray()),
         load.getMostlyOneKey(),
-        load.getSplitKey().isEmpty() ? null : new Key(load.getSplitKey().toByteArray()));
+        load.getSplitKey().isEmpty() ? null : new Key(load.getSplitKey().toByteArray()),
+        gateways);
   }
 
   private static ClusterReply status(StatusReply reply) {

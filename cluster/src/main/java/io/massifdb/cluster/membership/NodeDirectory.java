@@ -6,6 +6,8 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +50,8 @@ public final class NodeDirectory {
   private volatile Presence own = new Presence(Presence.State.UNAVAILABLE, "");
   private volatile String text = "";
   private volatile boolean draining;
+  private volatile Supplier<Map<String, NodeId>> decidedHomes = Map::of;
+  private volatile Map<String, NodeId> homes = Map.of();
 
   public NodeDirectory(
       String clusterId,
@@ -85,7 +89,9 @@ public final class NodeDirectory {
     if (draining) {
       return new Presence(Presence.State.DRAINING, own.zone());
     }
-    return isStalled.getAsBoolean() ? new Presence(Presence.State.UNAVAILABLE, own.zone()) : own;
+    return isStalled.getAsBoolean()
+        ? new Presence(Presence.State.UNAVAILABLE, own.zone())
+        : new Presence(own.state(), own.zone(), decidedHomes.get());
   }
 
   /** {@code CLUSTER/NODE}: the ids of the cluster and of this node. */
@@ -97,6 +103,17 @@ public final class NodeDirectory {
   public String text() {
     refresh();
     return text;
+  }
+
+  /** Tells all nodes of the homes that this node's allocator decides, by database name. */
+  public void publishHomes(Supplier<Map<String, NodeId>> decided) {
+    decidedHomes = decided;
+  }
+
+  /** The node that serves most of a database's requests; null if there is none, or it is not up. */
+  public @Nullable NodeId home(String database) {
+    refresh();
+    return homes.get(database);
   }
 
   /** Whether clients of this node have somewhere else to go. */
@@ -194,6 +211,8 @@ public final class NodeDirectory {
       List<NodeDescriptor> members = members(known);
       boolean cutOff = isCutOff(members, known);
       StringJoiner all = new StringJoiner(";");
+      Set<NodeId> up = new HashSet<>();
+      Map<String, NodeId> told = new HashMap<>();
       for (NodeDescriptor member : members) {
         NodeId node = member.id();
         boolean self = node.equals(transport.self());
@@ -208,7 +227,13 @@ public final class NodeDirectory {
         }
         String state = cutOff || silent.contains(node) ? "down" : state(presence, known.get(node));
         all.add(node.value() + "," + member.sqlAddress() + "," + state + "," + presence.zone());
+        if (state.equals("up")) {
+          up.add(node);
+          told.putAll(presence.homes());
+        }
       }
+      told.values().retainAll(up);
+      homes = told;
       // Each answer to a client compares it with what was told: the same string costs no time.
       String rendered = all.toString();
       if (!rendered.equals(text)) {

@@ -2,6 +2,9 @@ package io.massifdb.cluster.membership;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.cluster.proto.PresenceReply;
+import io.massifdb.kvapi.NodeId;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** {@link Presence} to bytes and back. */
 final class PresenceCodec {
@@ -15,11 +18,9 @@ final class PresenceCodec {
           case SERVING -> PresenceReply.State.STATE_SERVING;
           case DRAINING -> PresenceReply.State.STATE_DRAINING;
         };
-    return PresenceReply.newBuilder()
-        .setState(state)
-        .setZone(presence.zone())
-        .build()
-        .toByteArray();
+    PresenceReply.Builder reply = PresenceReply.newBuilder();
+    presence.homes().forEach((database, node) -> reply.putHomes(database, node.value()));
+    return reply.setState(state).setZone(presence.zone()).build().toByteArray();
   }
 
   static Presence decode(byte[] bytes) {
@@ -32,7 +33,9 @@ final class PresenceCodec {
             case STATE_SERVING -> Presence.State.SERVING;
             case STATE_DRAINING -> Presence.State.DRAINING;
           };
-      return new Presence(state, reply.getZone());
+      Map<String, NodeId> homes = new TreeMap<>();
+      reply.getHomesMap().forEach((database, node) -> homes.put(database, new NodeId(node)));
+      return new Presence(state, reply.getZone(), homes);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("not the presence of a node", e);
     }

@@ -70,7 +70,8 @@ class AllocationTest {
         ranges,
         drawsMost,
         Set.of(),
-        Thresholds.of(ClusterSettings.standalone(), 2));
+        Thresholds.of(ClusterSettings.standalone(), 2),
+        Map.of());
   }
 
   private List<Move> decide() {

@@ -146,7 +146,7 @@ final class GeneratedCluster {
                     it.bytes(),
                     it.load() * (1 + noise * (2 * random.nextDouble() - 1))))
             .toList();
-    return new ClusterView(nodes, sites, seen, null, nodes.keySet(), THRESHOLDS);
+    return new ClusterView(nodes, sites, seen, null, nodes.keySet(), THRESHOLDS, Map.of());
   }
 
   private NodeId elected(Set<NodeId> voters, NodeId before) {

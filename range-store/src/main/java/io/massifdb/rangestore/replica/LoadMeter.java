@@ -2,14 +2,20 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.RangeLoad;
 import io.massifdb.rangestore.load.LoadSettings;
 import io.massifdb.rangestore.load.SplitFinder;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -33,10 +39,14 @@ final class LoadMeter {
   /** Two ranges below this part of the load that splits are together still far from a split. */
   private static final int BUSY_PART = 8;
 
+  /** A batch with more keys is bulk work, for which a hop between nodes counts little. */
+  private static final int SHORT_REQUESTS_MAX = 16;
+
   private final ClusterSettings settings;
   private final SplitFinder finder;
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
+  private final Map<NodeId, LongAdder> gateways = new ConcurrentHashMap<>(2);
   private final ReentrantLock lock = new ReentrantLock();
   private final @Nullable Key[] sample = new @Nullable Key[SAMPLE_KEYS];
 
@@ -64,9 +74,10 @@ final class LoadMeter {
     try {
       reads.reset();
       writes.reset();
+      gateways.clear();
       weight = 0;
       sinceNanos = nowNanos;
-      load = next(0, 0, nowNanos);
+      load = next(0, 0, RangeLoad.NONE.gateways(), nowNanos);
     } finally {
       lock.unlock();
     }
@@ -107,6 +118,14 @@ final class LoadMeter {
     }
   }
 
+  /** Scans and loads are left out: they gain more from many nodes than from a near one. */
+  void noteGateway(NodeId gateway, List<Request> batch) {
+    if (batch.getLast() instanceof Request.EndTransaction
+        || (batch.size() <= SHORT_REQUESTS_MAX && batch.getFirst().span().isPoint())) {
+      gateways.computeIfAbsent(gateway, _ -> new LongAdder()).increment();
+    }
+  }
+
   RangeLoad read(long nowNanos) {
     lock.lock();
     try {
@@ -119,12 +138,24 @@ final class LoadMeter {
             next(
                 average(load.reads(), reads, seconds, fresh / weight),
                 average(load.writes(), writes, seconds, fresh / weight),
+                gatewayRates(seconds, fresh / weight),
                 nowNanos);
       }
       return load;
     } finally {
       lock.unlock();
     }
+  }
+
+  private SortedMap<NodeId, Float> gatewayRates(double seconds, double share) {
+    SortedMap<NodeId, Float> rates = new TreeMap<>();
+    gateways.forEach((node, counted) -> {
+      float rate = average(load.gateways().getOrDefault(node, 0f), counted, seconds, share);
+      if (rate > 0) {
+        rates.put(node, rate);
+      }
+    });
+    return Collections.unmodifiableSortedMap(rates);
   }
 
   private static float average(float before, LongAdder counted, double seconds, double share) {
@@ -136,7 +167,8 @@ final class LoadMeter {
     return rate < RATE_MIN ? 0 : (float) rate;
   }
 
-  private RangeLoad next(float readRate, float writeRate, long nowNanos) {
+  private RangeLoad next(
+      float readRate, float writeRate, SortedMap<NodeId, Float> byGateway, long nowNanos) {
     double ofSplitLoad =
         (readRate + writeRate) / settings.get(LoadSettings.SPLIT_LOAD).doubleValue();
     if (ofSplitLoad * BUSY_PART >= 1) {
@@ -154,6 +186,6 @@ final class LoadMeter {
     }
     Key median = keys.get(keys.size() / 2);
     long hits = keys.stream().filter(median::equals).count();
-    return new RangeLoad(readRate, writeRate, median, hits > SAMPLE_KEYS / 2, splitKey);
+    return new RangeLoad(readRate, writeRate, median, hits > SAMPLE_KEYS / 2, splitKey, byGateway);
   }
 }

@@ -247,6 +247,7 @@ public final class Replica {
       if (header != null) {
         origins.note(header.gateway());
         load.note(batch.requests(), batch.isReadOnly());
+        load.noteGateway(header.gateway(), batch.requests());
         if (header.isBeginning()) {
           return begin(batch, header, deadline);
         }

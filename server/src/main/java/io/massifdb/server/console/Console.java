@@ -2,6 +2,7 @@ package io.massifdb.server.console;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.api.Viewer;
 import io.massifdb.server.console.history.ClusterWatch;
 import io.massifdb.server.login.Logins;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Console implements AutoCloseable {
   private static final int SQL_SESSIONS_MAX = 8;
+  private static final String DEFAULT_DATABASE = "massif";
   private static final String KILLED = "the node was killed";
   private static final String NOT_READY = "the node is starting, or the cluster is not initialised";
 
@@ -136,6 +138,7 @@ public final class Console implements AutoCloseable {
     Running now = running;
     return switch (request.path()) {
       case "/health" -> health(now == null || restarting ? null : now.view());
+      case "/health/home" -> home(request, now == null || restarting ? null : now.view());
       case "/health/live" ->
           failure.reason() == null
               ? new Response(200, Response.JSON, "{\"status\":\"live\"}\n")
@@ -238,6 +241,21 @@ public final class Console implements AutoCloseable {
             now != null,
             now == null ? null : now.view().self().id().value(),
             Version.NUMBER));
+  }
+
+  /** Every healthy node will do for a database that has no home. */
+  private Response home(Request request, @Nullable View view) {
+    if (view != null && trouble.get().isEmpty()) {
+      NodeId home =
+          view.node()
+              .directory()
+              .home(Objects.requireNonNullElse(request.optional("database"), DEFAULT_DATABASE));
+      if (home != null && !home.equals(view.self().id())) {
+        return new Response(
+            503, Response.JSON, "{\"status\":\"not home\",\"home\":%d}\n".formatted(home.value()));
+      }
+    }
+    return health(view);
   }
 
   private Response health(@Nullable View view) {

@@ -3,10 +3,12 @@ package io.massifdb.server.gateway;
 import io.massifdb.cluster.membership.NodeDirectory;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.MessageWriter;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +25,14 @@ final class Discovery {
 
   private final NodeDirectory directory;
   private final Clock clock;
+  private final String database;
   private @Nullable String told;
+  private @Nullable NodeId toldHome;
   private volatile long answeredNanos;
   private volatile boolean inTransaction;
 
-  private Discovery(NodeDirectory directory, Clock clock) {
+  private Discovery(NodeDirectory directory, String database, Clock clock) {
+    this.database = database;
     this.directory = directory;
     this.clock = clock;
     this.answeredNanos = clock.monotonicNanos();
@@ -36,7 +41,9 @@ final class Discovery {
   /** Null for a client that does not ask. */
   static @Nullable Discovery of(
       Map<String, String> parameters, NodeDirectory directory, Clock clock) {
-    return asks(parameters, REPORT) ? new Discovery(directory, clock) : null;
+    return asks(parameters, REPORT)
+        ? new Discovery(directory, parameters.getOrDefault("database", ""), clock)
+        : null;
   }
 
   /** The client wants to know who listens here before it trusts the address with a password. */
@@ -79,6 +86,11 @@ final class Discovery {
     if (!nodes.equals(told)) {
       writer.parameterStatus("massif.nodes", nodes);
       told = nodes;
+    }
+    NodeId home = directory.home(database);
+    if (!Objects.equals(home, toldHome)) {
+      writer.parameterStatus("massif.home", home == null ? "" : Integer.toString(home.value()));
+      toldHome = home;
     }
   }
 }

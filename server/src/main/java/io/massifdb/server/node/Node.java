@@ -346,11 +346,17 @@ public final class Node implements ClusterService, AutoCloseable {
             status::gather,
             registry::standings,
             oracleServer::drawn,
-            new Surroundings(placements::current, clusterSettings, addresses::hosts),
+            new Surroundings(
+                placements::current,
+                clusterSettings,
+                addresses::hosts,
+                settings.admission().slots(),
+                placements::databaseOf),
             sender,
             localRanges,
             seams.clock(),
             seams.scheduler());
+    directory.publishHomes(allocator::homes);
     this.backends =
         new ClusterBackends(
             transport,

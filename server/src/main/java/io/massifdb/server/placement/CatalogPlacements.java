@@ -1,9 +1,12 @@
 package io.massifdb.server.placement;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.zone.ZoneSpans;
 import io.massifdb.catalog.zone.Zones;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.port.Retention;
 import java.util.Objects;
@@ -59,5 +62,18 @@ public final class CatalogPlacements {
   public boolean isBorder(Key key) {
     SpanPlacements placements = current();
     return placements == null || placements.isBorder(key);
+  }
+
+  /** The name of the database whose table has the key; null if there is none. */
+  public @Nullable String databaseOf(Key key) {
+    if (key.compareTo(Keys.TABLES_START) <= 0) {
+      return null;
+    }
+    CatalogSnapshot catalog = catalogs.get();
+    return catalog
+        .relation(KeyCodec.tableId(key.bytes()))
+        .flatMap(relation -> catalog.database(relation.databaseId()))
+        .map(DatabaseDescriptor::name)
+        .orElse(null);
   }
 }

@@ -1,0 +1,134 @@
+package io.massifdb.cluster.allocator;
+
+import io.massifdb.cluster.allocator.ClusterView.Range;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses a home for each database in use: the node on which its leases gather, and the oracle
+/// with them, so that a transaction makes few calls between nodes (ADR 0102).
+///
+/// Clients follow leases and leases follow clients. So a home counts only from its second round on,
+/// and it is easier to keep than to get. Confined to the allocator's thread.
+final class Homes {
+  /// Commits and reads by key per second from which a database gets a home, and keeps it.
+  private static final double LOAD_TO_GET = 50;
+
+  private static final double LOAD_TO_KEEP = 10;
+
+  /// Leases gather only up to this part of a node's limit, since the load grows when they do.
+  private static final double GATHERING_PART = 0.5;
+
+  /// A node that serves this part of a database has it already.
+  private static final double NEARLY_ALL = 0.9;
+
+  /// A database that uses more needs the caches and disks of several nodes.
+  private static final long BYTES_MAX = 16L << 30;
+
+  private static final long SETTLED_NANOS = Duration.ofSeconds(30).toNanos();
+  private static final long OUTGROWN_NANOS = Duration.ofMinutes(5).toNanos();
+
+  /// @param isSettled it has lasted long enough to be worth the copy of a range
+  record Home(NodeId node, boolean isSettled) {}
+
+  /// @param ofDatabases only homes that can serve most of their database now, for its clients
+  record Decision(Map<Long, Home> ofRanges, Map<String, NodeId> ofDatabases) {}
+
+  private record Choice(NodeId node, long sinceNanos) {}
+
+  private Map<String, Choice> choices = Map.of();
+  private final Map<String, Long> outgrownNanos = new HashMap<>();
+
+  /// @param loadMax the requests per second that a home may serve in all
+  Decision round(ClusterView view, Map<String, DatabaseLoad> uses, double loadMax, long nowNanos) {
+    outgrownNanos.values().removeIf(since -> nowNanos - since > OUTGROWN_NANOS);
+    Decision decision = new Decision(new TreeMap<>(), new TreeMap<>());
+    Map<String, Choice> next = new HashMap<>();
+    Loads loads = new Loads(view);
+    double allLoad = uses.values().stream().mapToDouble(DatabaseLoad::load).sum();
+    uses.forEach((database, use) -> {
+      Choice choice = choose(database, use, view, nowNanos);
+      if (choice == null) {
+        return;
+      }
+      boolean lasts = choice.equals(choices.get(database));
+      if (!fits(use, choice.node, loads, lasts, loadMax)) {
+        if (lasts && loadMax > 0) {
+          outgrownNanos.put(database, nowNanos);
+        }
+        return;
+      }
+      next.put(database, choice);
+      if (lasts) {
+        Home home = new Home(choice.node, nowNanos - choice.sinceNanos >= SETTLED_NANOS);
+        double gathered = gather(use, home, view, loads, decision.ofRanges);
+        if (gathered >= NEARLY_ALL * use.load()) {
+          decision.ofDatabases.put(database, home.node);
+        }
+        if (gathered >= NEARLY_ALL * allLoad) {
+          decision.ofRanges.put(RangeId.SYSTEM.value(), home);
+        }
+      } else {
+        // A new allocator must not scatter what the one before it has gathered.
+        use.ranges().stream()
+            .filter(range -> choice.node.equals(range.leaseholder()) && range.wantedBy() == null)
+            .forEach(range -> decision.ofRanges.put(range.id(), new Home(choice.node, false)));
+      }
+    });
+    choices = next;
+    return decision;
+  }
+
+  private @Nullable Choice choose(
+      String database, DatabaseLoad use, ClusterView view, long nowNanos) {
+    Choice before = choices.get(database);
+    if (outgrownNanos.containsKey(database)
+        || use.bytes() > BYTES_MAX
+        || use.shortLoad() < (before == null ? LOAD_TO_GET : LOAD_TO_KEEP)) {
+      return null;
+    }
+    NodeId node = use.bestNode(view, before == null ? null : before.node);
+    if (node == null) {
+      return null;
+    }
+    return before != null && before.node.equals(node) ? before : new Choice(node, nowNanos);
+  }
+
+  private static boolean fits(
+      DatabaseLoad use, NodeId node, Loads loads, boolean lasts, double loadMax) {
+    boolean hasIt = lasts || use.servedBy(node) >= NEARLY_ALL * use.load();
+    return loads.of(node) + use.load() - use.servedBy(node)
+        <= loadMax * (hasIt ? 1 : GATHERING_PART);
+  }
+
+  /// Returns the load that the home can serve with the replicas that it has. A range that nearly
+  /// only one other gateway uses is left to that one.
+  private static double gather(
+      DatabaseLoad use, Home home, ClusterView view, Loads loads, Map<Long, Home> into) {
+    double gathered = 0;
+    for (Range range : use.ranges()) {
+      if ((range.wantedBy() == null || home.node.equals(range.wantedBy()))
+          && view.suits(home.node, range)) {
+        into.put(range.id(), home);
+        loads.move(Objects.requireNonNull(range.leaseholder()), home.node, range.load());
+        gathered += range.voters().contains(home.node) ? range.load() : 0;
+      }
+    }
+    return gathered;
+  }
+
+  /// Whether the next round may decide otherwise although nothing changes.
+  boolean isWatching() {
+    return !choices.isEmpty();
+  }
+
+  /// Rounds were left out, so nobody knows whether a choice has lasted.
+  void forgetChoices() {
+    choices = Map.of();
+  }
+}
