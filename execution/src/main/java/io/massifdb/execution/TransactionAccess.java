@@ -73,7 +73,7 @@ public record TransactionAccess(
         || transaction.readTimestamp().isChosen()) {
       return null;
     }
-    List<RangePart> parts = transaction.parts(spans);
+    List<RangePart> parts = flows.inPieces(transaction.parts(spans));
     boolean here = parts.size() == 1 && parts.getFirst().node().equals(flows.self());
     return here ? null : new FlowSet(flows, transaction, parts);
   }

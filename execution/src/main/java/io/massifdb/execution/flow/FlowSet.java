@@ -24,9 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
-/// The flows of one Gather, seen from the gateway: one for each range, of which a window runs at a
-/// time. They are read in key order, so rows come as they would from one scan. Confined to the
-/// query's thread.
+/// The flows of one Gather, seen from the gateway: one for each range or piece of one, of which a
+/// window runs at a time.
+///
+/// They are read in key order, so rows come as they would from one scan. Confined to the query's
+/// thread.
 public final class FlowSet implements AutoCloseable {
   private static final int CREDIT_BYTES = 256 << 10;
   private static final int FLOWS_PER_NODE = 2;

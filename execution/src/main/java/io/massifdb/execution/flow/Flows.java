@@ -6,6 +6,9 @@ import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
@@ -18,13 +21,17 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.kvapi.trace.Tracer;
+import io.massifdb.txnlayer.RangePart;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +65,12 @@ public final class Flows implements AutoCloseable {
   /// A node that runs so many leaves further ones to their gateways.
   private static final int RUNNING_MAX = 64;
 
+  /// So many ranges keep the nodes busy without being divided.
+  private static final int PARTS_ENOUGH = 16;
+
+  /// About so much of a range, as it is stored, is the work of one flow.
+  public static final long PIECE_BYTES = 24 << 20;
+
   private final Transport transport;
   private final Clock clock;
   private final Scheduler scheduler;
@@ -67,11 +80,13 @@ public final class Flows implements AutoCloseable {
   private final SpillSpace spill;
   private final TableUsage usage;
   private final IntSupplier machines;
+  private final Function<KeySpan, List<Key>> cuts;
   private final Tracer tracer;
   private final Map<FlowRequest.Id, Flow> running = new ConcurrentHashMap<>();
   private final AtomicLong numbers = new AtomicLong();
 
   /// @param machines see [#machines]
+  /// @param cuts the keys that divide a span into pieces, as far as this node has a replica of it
   public Flows(
       Transport transport,
       Clock clock,
@@ -82,6 +97,7 @@ public final class Flows implements AutoCloseable {
       SpillSpace spill,
       TableUsage usage,
       IntSupplier machines,
+      Function<KeySpan, List<Key>> cuts,
       Tracer tracer) {
     this.transport = transport;
     this.clock = clock;
@@ -92,12 +108,35 @@ public final class Flows implements AutoCloseable {
     this.spill = spill;
     this.usage = usage;
     this.machines = machines;
+    this.cuts = cuts;
     this.tracer = tracer;
   }
 
   /// On so many machines the cluster runs; 0 while one of its nodes may not know shuffles.
   public int machines() {
     return machines.getAsInt();
+  }
+
+  /// Divides what large ranges have, so that several processors can work on one of them.
+  public List<RangePart> inPieces(List<RangePart> parts) {
+    if (parts.size() >= PARTS_ENOUGH) {
+      return parts;
+    }
+    List<RangePart> pieces = new ArrayList<>();
+    for (RangePart part : parts) {
+      KeySpan hull = part.spans().hull();
+      List<Key> ends = new ArrayList<>(cuts.apply(hull));
+      ends.add(hull.end());
+      Key start = hull.start();
+      for (Key end : ends) {
+        KeySpans spans = part.spans().within(new KeySpan(start, end));
+        if (spans != null) {
+          pieces.add(new RangePart(spans, part.range(), part.node()));
+        }
+        start = end;
+      }
+    }
+    return pieces;
   }
 
   public NodeId self() {

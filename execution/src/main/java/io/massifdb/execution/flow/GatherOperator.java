@@ -23,7 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Has its input computed by [Flows], or runs it here: when the scan lies in one range of this
+/// Has its input computed by [Flows], or runs it here: when the scan is small and lies on this
 /// node, the transaction has written, a join above has keys for the scan, or too much would be
 /// broadcast.
 ///

@@ -2,8 +2,10 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.raft.Entry;
+import io.massifdb.rangestore.log.Steps;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * Runs the work on one group's state in order. A group that applies large entries moves to a bulk
@@ -49,6 +51,11 @@ final class ApplyQueue {
   /** From any thread. */
   void post(Runnable work) {
     post(new Backlog(backlog.get().worker(), 1), work);
+  }
+
+  /** From any thread. The work gets the steps of the worker that it runs on. */
+  void post(ApplyWorker ifIdle, Consumer<Steps> work) {
+    post(new Backlog(ifIdle, 1), () -> work.accept(backlog.get().worker().steps()));
   }
 
   private void post(Backlog ifIdle, Runnable work) {

@@ -53,4 +53,10 @@ final class ApplyWorkers {
       worker.close();
     }
   }
+
+  /** On the loop's thread. Short writes of other ranges shall not wait behind a large snapshot. */
+  ApplyWorker installerOf(StagedSnapshot staged) {
+    RangeId range = staged.begin().range();
+    return staged.chunks() > 1 ? bulkFor(range) : usualFor(range);
+  }
 }

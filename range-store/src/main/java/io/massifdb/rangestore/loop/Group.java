@@ -16,9 +16,11 @@ import io.massifdb.raft.RaftNode;
 import io.massifdb.raft.Ready;
 import io.massifdb.raft.Role;
 import io.massifdb.rangestore.log.GroupLog;
+import io.massifdb.rangestore.log.Steps;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -446,6 +448,10 @@ final class Group {
   /** Runs on the group's worker, between two applications. */
   void onWorker(Runnable work) {
     applyQueue.post(work);
+  }
+
+  void onWorker(ApplyWorker ifIdle, Consumer<Steps> work) {
+    applyQueue.post(ifIdle, work);
   }
 
   // Wishes, posted by the handle

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Says that the engine holds only a part of a range's snapshot, and which file has all of it. The
@@ -48,7 +49,17 @@ record InstallMark(RangeId range, ChunkFile file, int chunks) {
 
   /** Writes all chunks and removes the mark, durably. Chunks hold only puts, so it may repeat. */
   void complete(Engine engine) throws IOException {
-    if (!file.read(chunks, chunk -> engine.write(WriteBatch.decode(chunk)))) {
+    complete(engine, () -> {});
+  }
+
+  /** Reports each chunk that was written. */
+  void complete(Engine engine, Runnable progress) throws IOException {
+    Consumer<byte[]> write =
+        chunk -> {
+          engine.write(WriteBatch.decode(chunk));
+          progress.run();
+        };
+    if (!file.read(chunks, write)) {
       throw new IOException("the snapshot of " + range + " in " + file.name() + " is damaged");
     }
     WriteBatch last = new WriteBatch();

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.Message;
 import io.massifdb.raft.Snapshot;
+import io.massifdb.rangestore.log.Steps;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -94,23 +95,25 @@ final class Installation {
     AppliedState state =
         new AppliedState(
             group.replicaId(), snapshot.index(), snapshot.term(), snapshot.configuration());
+    ApplyWorker worker = loop.workers().installerOf(staged);
     loop.log()
         .beginInstall(
             group.range(),
             snapshot.index(),
             snapshot.term(),
-            () -> group.onWorker(() -> install(staged, state, append)));
+            () -> group.onWorker(worker, steps -> install(staged, state, append, steps)));
   }
 
   /** On the apply worker. */
-  private void install(StagedSnapshot staged, AppliedState state, Message.StorageAppend append) {
+  private void install(
+      StagedSnapshot staged, AppliedState state, Message.StorageAppend append, Steps steps) {
     Optional<RangeId> absorbed = staged.begin().absorbed();
     boolean replaced =
         group.replaceState(() -> {
           group.machine().installing();
           WriteBatch all = new WriteBatch();
           absorbed.ifPresent(range -> loop.absorptions().replace(range, all));
-          staged.install(loop.engine(), presentSpans(), state, all);
+          staged.install(loop.engine(), presentSpans(), state, all, steps);
         });
     if (!replaced) {
       return; // another range took this one over: the group ends

@@ -56,7 +56,7 @@ public record LoopSettings(
           16 << 20,
           32 << 20,
           8 << 20,
-          8 << 20,
+          64 << 20,
           32 << 20,
           Duration.ofSeconds(30),
           512 << 10,

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.HardState;
 import io.massifdb.rangestore.log.GroupLog;
+import io.massifdb.rangestore.log.Steps;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -70,16 +71,15 @@ final class LostState {
   }
 
   private void onWorker(StagedSnapshot staged, Runnable next) {
-    loop.workers()
-        .usualFor(staged.begin().range())
-        .post(() -> {
-          install(staged);
-          next.run();
-        });
+    ApplyWorker worker = loop.workers().usualFor(staged.begin().range());
+    worker.post(() -> {
+      install(staged, worker.steps());
+      next.run();
+    });
   }
 
   /** On the apply worker: the engine holds the state durably afterwards. */
-  private void install(StagedSnapshot staged) {
+  private void install(StagedSnapshot staged, Steps steps) {
     SnapshotPart.Begin begin = staged.begin();
     WriteBatch all = new WriteBatch();
     begin.absorbed().ifPresent(range -> loop.absorptions().replace(range, all));
@@ -87,7 +87,8 @@ final class LostState {
         loop.engine(),
         List.of(),
         new AppliedState(begin.to(), begin.snapshotIndex(), begin.snapshotTerm(), begin.members()),
-        all);
+        all,
+        steps);
     begin.absorbed().ifPresent(loop.absorptions()::finish);
   }
 

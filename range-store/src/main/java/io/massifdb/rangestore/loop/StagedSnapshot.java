@@ -7,6 +7,7 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.Message;
 import io.massifdb.raft.Snapshot;
+import io.massifdb.rangestore.log.Steps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -105,8 +106,10 @@ final class StagedSnapshot {
    *
    * @param before where the state that is replaced lies
    * @param first already deletes what else goes
+   * @param steps of the calling worker; each chunk is one, so that a large range is no stall
    */
-  void install(Engine engine, List<EngineSpan> before, AppliedState state, WriteBatch first) {
+  void install(
+      Engine engine, List<EngineSpan> before, AppliedState state, WriteBatch first, Steps steps) {
     delete(before, first);
     delete(begin.spans(), first);
     state.write(begin.range(), first);
@@ -115,7 +118,7 @@ final class StagedSnapshot {
         InstallMark mark = new InstallMark(begin.range(), file, chunks);
         mark.set(first);
         engine.write(first);
-        mark.complete(engine);
+        mark.complete(engine, steps::begin);
       } else if (file.read(chunks, chunk -> first.append(WriteBatch.decode(chunk)))) {
         engine.write(first);
         engine.flush();

@@ -15,6 +15,7 @@ import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.ScanPacer;
+import io.massifdb.rangestore.mvcc.SpanMeasure;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,8 @@ public final class RangeSize {
   private static final Duration BACKPRESSURE_MAX = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(10);
+
+  private static final long MEASURED_BYTES_MAX = 64 << 20;
 
   private final Replica replica;
   private final Applier applier;
@@ -118,17 +121,19 @@ public final class RangeSize {
     }
   }
 
-  /** The exact statistics of a part of the range. It is scanned unless it holds all the rows. */
+  /** The statistics of a part of the range; an estimate if both it and the rest are large. */
   RangeStatistics of(KeySpan span) throws InterruptedException {
     try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
       RangeState stored = RangeState.read(snapshot, replica.range());
-      boolean isAll =
-          stored != null
-              && !stored.statistics().isEstimate()
-              && stored.span().contains(span)
-              && StatisticsScan.firstRow(snapshot, stored.span().start(), span.start()) == null
-              && StatisticsScan.firstRow(snapshot, span.end(), stored.span().end()) == null;
-      return isAll && stored != null ? stored.statistics() : count(snapshot, span);
+      SpanMeasure measure =
+          new SpanMeasure(
+              replica.services().engine(),
+              snapshot,
+              replica.services().clock(),
+              MEASURED_BYTES_MAX);
+      return stored == null
+          ? measure.of(span)
+          : measure.of(span, stored.span(), stored.statistics());
     }
   }
 

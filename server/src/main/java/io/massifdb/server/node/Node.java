@@ -53,6 +53,7 @@ import io.massifdb.rangestore.StorePorts;
 import io.massifdb.rangestore.StoreSeams;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.loop.StoreFailure;
+import io.massifdb.rangestore.mvcc.SpanCuts;
 import io.massifdb.server.metrics.AdmissionMetrics;
 import io.massifdb.server.metrics.DiskWatch;
 import io.massifdb.server.metrics.EngineMetrics;
@@ -541,6 +542,7 @@ public final class Node implements ClusterService, AutoCloseable {
             spill,
             usage.tables(),
             () -> version.isActive(FormatFeature.SHUFFLES) ? addresses.hosts() : 0,
+            span -> SpanCuts.of(seams.engine(), span, Flows.PIECE_BYTES),
             seams.tracer()),
         admission,
         new Telemetry(seams.tracer(), settings.slowStatementMillis()),

@@ -60,7 +60,7 @@ final class Nodes implements AutoCloseable {
                 directory.resolve("node" + node),
                 listening(node),
                 free.get(node - 1),
-                "",
+                "127.0.0.1:0",
                 join,
                 /* trust= */ true,
                 null,

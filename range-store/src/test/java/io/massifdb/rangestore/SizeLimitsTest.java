@@ -1,0 +1,36 @@
+package io.massifdb.rangestore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SizeLimitsTest {
+  private final ClusterSettings settings = new ClusterSettings(StoreSettings.ALL);
+
+  private List<Long> limitsInKib() {
+    return List.of(SizeLimits.splitBytes(settings) >> 10, SizeLimits.mergeBytes(settings) >> 10);
+  }
+
+  @Test
+  void mergesFollowTheSplitSizeOnceItIsKnown() {
+    settings.followVersion(FormatFeature.LARGE_RANGES::version);
+    assertThat(limitsInKib()).containsExactly(512L << 10, 256L);
+    settings.load(Map.of());
+    assertThat(limitsInKib()).containsExactly(512L << 10, 128L << 10);
+    settings.load(Map.of("range.split_size", "8MiB"));
+    assertThat(limitsInKib()).containsExactly(8L << 10, 2L << 10);
+  }
+
+  @Test
+  void besideOlderNodesTheirLimitsHold() {
+    settings.followVersion(() -> FormatFeature.LARGE_RANGES.version() - 1);
+    settings.load(Map.of());
+    assertThat(limitsInKib()).containsExactly(64L << 10, 256L);
+    settings.load(Map.of("range.split_size", "1GiB"));
+    assertThat(limitsInKib()).containsExactly(1L << 20, 256L);
+  }
+}

@@ -1,0 +1,162 @@
+package io.massifdb.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.node.NodeSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The leases of a database gather on one node, and part again when that is not enough. */
+class HomeNodeTest {
+  private static final int RANGES = 9;
+  private ScriptedCluster world;
+  private SimulatedClient admin;
+  private int generation;
+
+  private void play(int nodes, Runnable script) {
+    world = new ScriptedCluster(nodes, NodeSettings.DEFAULT);
+    world.play(() -> {
+      admin = world.connect(machine(1), "admin");
+      admin.query("CREATE TABLE t (id int PRIMARY KEY, v int)");
+      admin.query("INSERT INTO t SELECT generate_series(0, 8), 0");
+      admin.query("ALTER TABLE t SPLIT AT VALUES (1), (2), (3), (4), (5), (6), (7), (8)");
+      sleep(30);
+      assertThat(leaseholders()).hasSizeGreaterThan(1);
+      assertThat(homes()).containsOnlyNulls();
+      script.run();
+      generation++;
+    });
+  }
+
+  private SimulatedMachine machine(int node) {
+    return world.cluster().machines().get(node - 1);
+  }
+
+  private void sleep(int seconds) {
+    world.sleep(Duration.ofSeconds(seconds));
+  }
+
+  /** Replaces the clients. Each reads about 40 rows a second, so no range gets many requests. */
+  private void clientsAt(int... nodes) {
+    int own = ++generation;
+    for (int node : nodes) {
+      world.spawn(
+          "client",
+          () -> {
+            try (SimulatedClient client = world.connect(machine(node), "client")) {
+              for (long i = 0; generation == own; i++) {
+                client.query("SELECT v FROM t WHERE id = $1", i % RANGES);
+                world.sleep(Duration.ofMillis(22));
+              }
+            }
+          });
+    }
+  }
+
+  /** Of the table and of the oracle. */
+  private Set<NodeId> leaseholders() {
+    return new PlacementCheck(world.cluster())
+        .leases().stream()
+            .filter(it ->
+                it.descriptor().id().equals(RangeId.SYSTEM)
+                    || it.descriptor().span().start().compareTo(Keys.TABLES_START) >= 0)
+            .map(ReplicaStatus::leader)
+            .collect(Collectors.toSet());
+  }
+
+  /** As each node tells its clients. */
+  private List<NodeId> homes() {
+    return world.cluster().machines().stream()
+        .map(it -> it.sql().node().directory().home("massif"))
+        .toList();
+  }
+
+  private void assertRestAt(NodeId home) {
+    PlacementCheck check = new PlacementCheck(world.cluster());
+    for (int second = 0; second < 20; second++) {
+      assertThat(leaseholders()).as("after %s s: %s", second, check.layout()).containsExactly(home);
+      assertThat(homes()).as("after %s s", second).containsOnly(home);
+      sleep(1);
+    }
+  }
+
+  @Test
+  void evenlySpreadClientsGetAHomeWhichFollowsThemToAnotherNode() {
+    play(
+        3,
+        () -> {
+          clientsAt(1, 2, 3, 1, 2, 3);
+          sleep(10);
+          NodeId home = world.cluster().oracle().id();
+          assertRestAt(home);
+          int other = home.value() % 3 + 1;
+          clientsAt(other, other, other);
+          sleep(10);
+          assertRestAt(new NodeId(other));
+        });
+  }
+
+  @Test
+  void replicasComeToAHomeThatLasts() {
+    play(
+        5,
+        () -> {
+          clientsAt(5, 5);
+          sleep(90);
+          assertRestAt(new NodeId(5));
+        });
+  }
+
+  @Test
+  void anOverloadedHomeIsGivenUpAndTheLoadSpreads() {
+    play(
+        3,
+        () -> {
+          admin.query("SET CLUSTER SETTING allocator.load_threshold = '300'");
+          clientsAt(1, 2, 3);
+          sleep(15);
+          assertThat(leaseholders()).hasSize(1);
+          clientsAt(1, 2, 3, 1, 2, 3, 1, 2, 3);
+          sleep(35);
+          assertThat(leaseholders()).hasSize(3);
+          assertThat(homes()).containsOnlyNulls();
+        });
+  }
+
+  @Test
+  void homesCanBeTurnedOff() {
+    play(
+        3,
+        () -> {
+          admin.query("SET CLUSTER SETTING allocator.home_nodes = 'false'");
+          clientsAt(1, 2, 3);
+          sleep(15);
+          assertThat(leaseholders()).hasSizeGreaterThan(1);
+          assertThat(homes()).containsOnlyNulls();
+        });
+  }
+
+  @Test
+  void leasePreferencesComeFirst() {
+    world = new ScriptedCluster(NodeSettings.DEFAULT, 1);
+    world.play(() -> {
+      admin = world.connect(machine(1), "admin");
+      admin.query("CREATE TABLE t (id int PRIMARY KEY, v int)");
+      admin.query("ALTER RANGE default CONFIGURE ZONE USING lease_preferences = '[[+zone=b]]'");
+      assertThat(machine(1).locality().zone()).isEqualTo("a");
+      clientsAt(1, 1);
+      sleep(60);
+      NodeId home = homes().getFirst();
+      assertThat(machine(home.value()).locality().zone()).isEqualTo("b");
+      assertRestAt(home);
+      generation++;
+    });
+  }
+}
