@@ -36,6 +36,8 @@ sql() { psql -XqAt -v ON_ERROR_STOP=1 "postgresql://massif@${hosts%%,*}/massif" 
 start() { # NODES
   say "starting $1 nodes"
   massif_start "$1"
+  # Nodes on one host would gather the leases, and this measures a cluster that has spread.
+  sql -c "SET CLUSTER SETTING allocator.home_nodes = 'false'"
   nodes=("${pids[@]}")
 }
 

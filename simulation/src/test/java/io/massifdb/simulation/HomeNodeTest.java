@@ -23,7 +23,7 @@ class HomeNodeTest {
   private void play(int nodes, Runnable script) {
     world = new ScriptedCluster(nodes, NodeSettings.DEFAULT);
     world.play(() -> {
-      admin = world.connect(machine(1), "admin");
+      open();
       admin.query("CREATE TABLE t (id int PRIMARY KEY, v int)");
       admin.query("INSERT INTO t SELECT generate_series(0, 8), 0");
       admin.query("ALTER TABLE t SPLIT AT VALUES (1), (2), (3), (4), (5), (6), (7), (8)");
@@ -33,6 +33,11 @@ class HomeNodeTest {
       script.run();
       generation++;
     });
+  }
+
+  private void open() {
+    world.cluster().machines().forEach(it -> it.sql().node().directory().serve(""));
+    admin = world.connect(machine(1), "admin");
   }
 
   private SimulatedMachine machine(int node) {
@@ -147,7 +152,7 @@ class HomeNodeTest {
   void leasePreferencesComeFirst() {
     world = new ScriptedCluster(NodeSettings.DEFAULT, 1);
     world.play(() -> {
-      admin = world.connect(machine(1), "admin");
+      open();
       admin.query("CREATE TABLE t (id int PRIMARY KEY, v int)");
       admin.query("ALTER RANGE default CONFIGURE ZONE USING lease_preferences = '[[+zone=b]]'");
       assertThat(machine(1).locality().zone()).isEqualTo("a");

@@ -12,19 +12,19 @@ import io.massifdb.kvapi.seam.EngineReader;
 /// When both are large, it scans the beginning of the part and goes by the engine's sizes from
 /// there.
 public final class SpanMeasure {
-  /// A smaller share of the stored bytes is no sample: it was mostly intents or moved versions.
+  /// A smaller share of the stored bytes is no sample: it was mostly moved versions.
   private static final int FACTOR_MAX = 16;
 
   private final Engine engine;
   private final EngineReader snapshot;
   private final Clock clock;
-  private final long scanBytesMax;
+  private final long versionsMax;
 
-  public SpanMeasure(Engine engine, EngineReader snapshot, Clock clock, long scanBytesMax) {
+  public SpanMeasure(Engine engine, EngineReader snapshot, Clock clock, long versionsMax) {
     this.engine = engine;
     this.snapshot = snapshot;
     this.clock = clock;
-    this.scanBytesMax = scanBytesMax;
+    this.versionsMax = versionsMax;
   }
 
   /// @param whole the statistics of the range in the snapshot
@@ -52,16 +52,16 @@ public final class SpanMeasure {
       return RangeStatistics.ZERO;
     }
     ScanPacer pacer = new ScanPacer(clock);
-    long limit = scanBytesMax;
+    long limit = versionsMax;
     try (StatisticsScan scan = new StatisticsScan(snapshot, new KeySpan(from, to))) {
       for (Key row = scan.nextRow(); row != null; row = scan.nextRow()) {
-        if (scan.counted().totalBytes() > limit) {
+        if (scan.counted().versions() > limit) {
           long seen = stored(from, row);
           long all = stored(from, to);
           if (seen > 0 && all <= seen * FACTOR_MAX) {
             return times(scan.counted(), Math.max(1, (double) all / seen));
           }
-          limit += scanBytesMax;
+          limit += versionsMax;
         }
         pacer.step(scan);
       }

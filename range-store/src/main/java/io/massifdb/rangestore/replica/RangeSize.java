@@ -33,7 +33,7 @@ public final class RangeSize {
 
   private static final Duration POLL = Duration.ofMillis(10);
 
-  private static final long MEASURED_BYTES_MAX = 64 << 20;
+  private static final long MEASURED_VERSIONS_MAX = 500_000;
 
   private final Replica replica;
   private final Applier applier;
@@ -130,7 +130,7 @@ public final class RangeSize {
               replica.services().engine(),
               snapshot,
               replica.services().clock(),
-              MEASURED_BYTES_MAX);
+              MEASURED_VERSIONS_MAX);
       return stored == null
           ? measure.of(span)
           : measure.of(span, stored.span(), stored.statistics());

@@ -57,7 +57,7 @@ class LargeSpansTest {
 
   private RangeStatistics measure(KeySpan part) throws InterruptedException {
     VirtualClock clock = new VirtualClock(timeline, new SimulatedScheduler(timeline, "test"));
-    return new SpanMeasure(engine, engine, clock, 500_000)
+    return new SpanMeasure(engine, engine, clock, 500)
         .of(part, RANGE, StatisticsScan.count(engine, RANGE));
   }
 
