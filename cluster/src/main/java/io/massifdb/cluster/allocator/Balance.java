@@ -56,9 +56,7 @@ final class Balance {
     List<Range> ranges =
         draft.freeOn(giver).stream()
             .filter(range -> !giver.equals(range.leaseholder()) || !draft.loads().isWarm(range))
-            .filter(range ->
-                !(draft.view().homes().get(range.id()) instanceof Homes.Home home
-                    && home.node().equals(giver)))
+            .filter(range -> !draft.view().isHome(giver, range))
             .sorted(
                 Comparator.comparing((Range range) -> giver.equals(range.leaseholder()))
                     .thenComparingLong(range -> -range.id()))

@@ -120,6 +120,10 @@ record ClusterView(
     return new ClusterView(nodes, sites, ranges, drawsMost, overloaded, thresholds, decided);
   }
 
+  boolean isHome(NodeId node, Range range) {
+    return homes.containsKey(range.id) && node.equals(nearest(range));
+  }
+
   /** Where requests to the range cost the fewest messages; null: anywhere. */
   @Nullable NodeId nearest(Range range) {
     Homes.Home home = homes.get(range.id);
