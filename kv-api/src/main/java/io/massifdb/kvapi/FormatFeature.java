@@ -75,7 +75,9 @@ public enum FormatFeature {
   /// from 3000 on.
   PENDING_DETACH(11),
   /// Tables of any size share ranges, which older nodes would split again.
-  LARGE_RANGES(11);
+  LARGE_RANGES(11),
+  /// A gateway announces its commits to the leaseholders, whose writers leave receipts.
+  ANNOUNCED_COMMITS(11);
 
   private final int version;
 

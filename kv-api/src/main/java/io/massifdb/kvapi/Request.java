@@ -48,7 +48,8 @@ public sealed interface Request {
           Merge _,
           TransferLease _ ->
           false;
-      case Upkeep upkeep -> upkeep instanceof Upkeep.ReadChanges;
+      case Upkeep upkeep ->
+          upkeep instanceof Upkeep.ReadChanges || upkeep instanceof Upkeep.AnnounceCommit;
     };
   }
 
@@ -481,6 +482,28 @@ public sealed interface Request {
      * with {@code TOO_OLD} if the garbage collection threshold has passed it; else it never will.
      */
     record KeepHistory(KeySpan span, Timestamp at, Timestamp heldSince) implements Upkeep {}
+
+    /**
+     * Tells a node that the transaction has committed, although its record may still say STAGING.
+     * The node drops its locks in the {@code parts} and reads its intents as versions. It answers
+     * {@link Answer.Done} only if it leads all the parts. Nothing is replicated.
+     *
+     * @param key lies in one of the parts, and finds the node
+     */
+    record AnnounceCommit(Key key, TransactionId transaction, Timestamp at, List<Part> parts)
+        implements Upkeep {
+      /** A range with the borders that the sender knows. */
+      public record Part(RangeId range, long spanEpoch) {}
+
+      public AnnounceCommit {
+        parts = List.copyOf(parts);
+      }
+
+      @Override
+      public KeySpan span() {
+        return KeySpan.of(key);
+      }
+    }
 
     /** Asks for the {@link Answer.Size} of the span. */
     record MeasureSpan(KeySpan span) implements Upkeep {}

@@ -18,6 +18,7 @@ public enum Probe {
   QUERY_INTENT("a staged write was looked for"),
   REFRESH("reads were moved to a later timestamp"),
   STAGED_COMMIT("a transaction committed in parallel over several ranges"),
+  ANNOUNCEMENT("a commit was announced to another node"),
   ONE_PHASE_COMMIT("a transaction committed in one phase from another node"),
   HEARTBEAT("a coordinator sent a heartbeat"),
   WAIT("a wait was reported to the deadlock detector"),

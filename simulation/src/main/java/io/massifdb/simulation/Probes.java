@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.ReplicaStatus;
 import java.util.EnumMap;
@@ -23,6 +24,12 @@ final class Probes {
   private final Map<RangeId, Long> terms = new TreeMap<>();
   private final Map<RangeId, Key> ends = new TreeMap<>();
   private final Map<RangeId, Long> configurations = new TreeMap<>();
+
+  /**
+   * A gateway commits its own record with the same request as a recovery, but asks nobody before.
+   */
+  private final Set<TransactionId> queried = new HashSet<>();
+
   private final Set<RangeId> first = new HashSet<>();
 
   Map<Probe, Integer> counts() {
@@ -57,9 +64,13 @@ final class Probes {
       }
     } else if (request instanceof Request.PushTransaction) {
       count(Probe.PUSH, 1);
-    } else if (request instanceof Request.RecoverTransaction) {
-      count(Probe.RECOVERY, 1);
-    } else if (request instanceof Request.QueryIntent) {
+    } else if (request instanceof Request.RecoverTransaction recover) {
+      count(
+          Probe.RECOVERY, queried.contains(recover.transaction()) || !recover.allInPlace() ? 1 : 0);
+    } else if (request instanceof Request.Upkeep.AnnounceCommit) {
+      count(Probe.ANNOUNCEMENT, 1);
+    } else if (request instanceof Request.QueryIntent query) {
+      queried.add(query.transaction());
       count(Probe.QUERY_INTENT, 1);
     } else if (request instanceof Request.Refresh) {
       count(Probe.REFRESH, 1);

@@ -10,10 +10,9 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.txnlayer.routing.Deadline;
-import io.massifdb.txnlayer.routing.RangeLocation;
+import io.massifdb.txnlayer.cleanup.Announcer;
+import io.massifdb.txnlayer.cleanup.ResolutionQueue;
 import io.massifdb.txnlayer.routing.RangeSender;
-import io.massifdb.txnlayer.routing.SendOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,90 +36,46 @@ final class Cleanup {
   /** Longer, because a release that comes late could drop a lock that was taken again. */
   private static final Duration GIVE_BACK_WAIT = Duration.ofSeconds(2);
 
-  private static final int RESOLVED_WITH_RECORD_MAX = 128;
-
   private final RangeSender sender;
   private final Clock clock;
   private final Scheduler scheduler;
+  private final Announcer announcer;
+  private final ResolutionQueue resolutions;
   private final AtomicInteger running = new AtomicInteger();
 
   Cleanup(RangeSender sender, Clock clock, Scheduler scheduler) {
     this.sender = sender;
     this.clock = clock;
     this.scheduler = scheduler;
+    announcer = new Announcer(sender, this::spawn);
+    resolutions = new ResolutionQueue(sender, clock, this::spawn);
   }
 
   /** Background tasks that have not ended. */
   int running() {
-    return running.get();
+    return resolutions.unfinished() + running.get();
   }
 
-  /**
-   * After a commit at {@code at}. {@code recordForm} non-null: the record is still STAGING and
-   * becomes COMMITTED first.
-   */
+  /** After a commit whose keys are known one by one. */
   void committed(
-      TransactionHeader header,
-      Timestamp at,
-      CommitForm.@Nullable Commit recordForm,
-      List<KeySpan> written,
-      List<KeySpan> locked) {
+      TransactionHeader header, ResolutionQueue.Commit commit, List<KeySpan> onlyLocked) {
+    if (commit.announced()) {
+      List<KeySpan> spans = new ArrayList<>(commit.written());
+      spans.addAll(onlyLocked);
+      announcer.announce(header, commit.at(), spans);
+    } else {
+      releaseLocks(header, onlyLocked);
+    }
+    resolutions.add(commit);
+  }
+
+  /** After the record of a large transaction has become COMMITTED. */
+  void committedSpans(
+      TransactionHeader header, Timestamp at, List<KeySpan> written, List<KeySpan> onlyLocked) {
     spawn(() -> {
-      release(header, locked);
-      Key anchor = anchor(header);
-      List<KeySpan> rest =
-          recordForm == null ? null : commitAndResolve(header, recordForm, written);
-      if (rest != null) {
-        resolve(header, at, rest);
-        return;
-      }
-      if (recordForm != null) {
-        Answer answer =
-            sender
-                .send(header, List.of(new Request.EndTransaction(anchor, recordForm)), BUDGET)
-                .getFirst();
-        if (!(answer instanceof Answer.Committed || answer instanceof Answer.AlreadyCommitted)) {
-          return;
-        }
-      }
+      release(header, onlyLocked);
       resolve(header, at, written);
     });
-  }
-
-  /**
-   * The record and the intents of its range in one command: it is written whole, or not at all if
-   * the record is not STAGING any more. Returns what is left to resolve; null when that failed.
-   */
-  private @Nullable List<KeySpan> commitAndResolve(
-      TransactionHeader header, CommitForm.Commit form, List<KeySpan> written) {
-    RangeLocation range = sender.cache().find(anchor(header));
-    if (range == null || written.size() > RESOLVED_WITH_RECORD_MAX) {
-      return null;
-    }
-    List<Request> requests = new ArrayList<>();
-    List<KeySpan> rest = new ArrayList<>();
-    for (KeySpan span : written) {
-      if (span.isPoint() && range.descriptor().span().contains(span)) {
-        requests.add(new Request.ResolveIntent(span, header.id(), form.at()));
-      } else {
-        rest.add(span);
-      }
-    }
-    requests.add(new Request.EndTransaction(anchor(header), form));
-    if (!(sender.sendToOneRange(header, requests, Deadline.in(clock, BUDGET), null)
-        instanceof SendOutcome.Answered answered)) {
-      return null;
-    }
-    List<Answer> answers = answered.answers();
-    if (!(answers.getLast() instanceof Answer.Committed)) {
-      return answers.getLast() instanceof Answer.AlreadyCommitted ? written : null;
-    }
-    for (int i = 0; i < requests.size() - 1; i++) {
-      if (!(answers.get(i) instanceof Answer.Done)) {
-        rest.add(requests.get(i).span());
-      }
-    }
-    return rest;
   }
 
   /** After an abort: the record stays (R10), the intents go. */

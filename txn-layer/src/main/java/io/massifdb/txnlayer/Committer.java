@@ -9,6 +9,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.TransactionException.Origin;
+import io.massifdb.txnlayer.cleanup.ResolutionQueue;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
@@ -310,11 +311,11 @@ final class Committer {
         Verdict verdict =
             Verdict.of(state.sendPatiently(header, plan.with(stage), state.cancellation));
         return switch (verdict) {
-          case Verdict.Committed(Timestamp at) -> done(at, null);
+          case Verdict.Committed(Timestamp at) -> done(at, false);
           case Verdict.InPlace(Timestamp highest, boolean staged) -> {
             Timestamp wanted = header.readTimestamp();
             if (staged && !highest.isAfter(wanted)) {
-              yield done(wanted, commitForm(wanted)); // implicitly committed
+              yield done(wanted, true); // implicitly committed
             }
             yield commitRecordAt(Timestamp.max(highest, wanted));
           }
@@ -333,7 +334,7 @@ final class Committer {
         List<RoutedAnswer> answers =
             state.sendPatiently(header, plan.with(new CommitForm.Prepare()), state.cancellation);
         return switch (Verdict.of(answers)) {
-          case Verdict.Committed(Timestamp at) -> done(at, null);
+          case Verdict.Committed(Timestamp at) -> done(at, false);
           case Verdict.InPlace(Timestamp highest, boolean _) ->
               commitRecordAt(Timestamp.max(highest, header.readTimestamp()));
           case Verdict.Aborted() -> throw aborted();
@@ -359,10 +360,10 @@ final class Committer {
         Answer answer = record.commit(commitForm(target));
         switch (answer) {
           case Answer.Committed(Timestamp committed) -> {
-            return done(committed, null);
+            return done(committed, false);
           }
           case Answer.AlreadyCommitted(Timestamp committed) -> {
-            return done(committed, null);
+            return done(committed, false);
           }
           case Answer.Pushed(Timestamp floor) -> target = Timestamp.max(target, floor);
           case Answer.Aborted() -> throw aborted();
@@ -405,7 +406,7 @@ final class Committer {
     /** The end by a found-out fate; {@code otherwise}: what to throw when it is aborted. */
     private CommitResult settled(Fate fate, RuntimeException otherwise) {
       return switch (fate) {
-        case Fate.Committed(Timestamp at) -> done(at, null);
+        case Fate.Committed(Timestamp at) -> done(at, false);
         case Fate.Aborted() -> {
           state.gateway.cleanup().aborted(header, written);
           throw otherwise;
@@ -428,8 +429,8 @@ final class Committer {
       return new TransactionAbortedException("the transaction was aborted by another");
     }
 
-    /** {@code recordForm}: what the record is still to be told. */
-    private CommitResult done(Timestamp at, CommitForm.@Nullable Commit recordForm) {
+    /** {@code staged}: the record still says STAGING. */
+    private CommitResult done(Timestamp at, boolean staged) {
       // Resolution drops the locks of what was written.
       Set<Key> keys = new HashSet<>();
       plan.staged().forEach(write -> keys.add(write.key()));
@@ -439,7 +440,16 @@ final class Committer {
           readOnly.add(span);
         }
       }
-      state.gateway.cleanup().committed(header, at, recordForm, written, readOnly);
+      Cleanup cleanup = state.gateway.cleanup();
+      if (keys.isEmpty() || keys.size() > state.gateway.limits().stagedKeysMax()) {
+        cleanup.committedSpans(header, at, written, readOnly);
+      } else {
+        cleanup.committed(
+            header,
+            new ResolutionQueue.Commit(
+                header.id(), plan.anchor(), at, written, staged, state.announcesCommit),
+            readOnly);
+      }
       return new CommitResult.Committed(at);
     }
 

@@ -150,6 +150,9 @@ final class TransactionState {
   /** Whether all nodes know {@link Request.Lock}. */
   boolean hasLockIntents;
 
+  /** Whether all nodes know {@link Request.Upkeep.AnnounceCommit}. */
+  boolean announcesCommit;
+
   /** Whether the commit validates the reads that are no guards. */
   boolean validatesPlainReads;
 

@@ -239,6 +239,7 @@ final class RequestCodec {
       case READ_CHANGES -> ChangesCodec.of(request.getReadChanges());
       case KEEP_HISTORY -> ChangesCodec.of(request.getKeepHistory());
       case CLEAR_SPAN -> UpkeepCodec.of(request.getClearSpan());
+      case ANNOUNCE_COMMIT -> UpkeepCodec.of(request.getAnnounceCommit());
       case MEASURE_SPAN ->
           new Request.Upkeep.MeasureSpan(PartsCodec.span(request.getMeasureSpan()));
       case MERGING -> UpkeepCodec.of(request.getMerging());

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.List;
 
@@ -26,6 +27,7 @@ final class UpkeepCodec {
                   .setSpan(PartsCodec.span(clear.span()))
                   .setDroppedAt(clear.droppedAt().value())
                   .setHurried(clear.hurried()));
+      case Request.Upkeep.AnnounceCommit commit -> into.setAnnounceCommit(announcement(commit));
       case Request.Upkeep.Ingest ingest -> into.setIngest(ingest(ingest));
       case Request.Upkeep.ReadChanges read -> into.setReadChanges(ChangesCodec.toProto(read));
       case Request.Upkeep.KeepHistory keep -> into.setKeepHistory(ChangesCodec.toProto(keep));
@@ -114,5 +116,32 @@ final class UpkeepCodec {
   static Request of(KvProto.ClearSpan clear) {
     return new Request.Upkeep.ClearSpan(
         PartsCodec.span(clear.getSpan()), new Timestamp(clear.getDroppedAt()), clear.getHurried());
+  }
+
+  private static KvProto.AnnounceCommit.Builder announcement(Request.Upkeep.AnnounceCommit commit) {
+    var message =
+        KvProto.AnnounceCommit.newBuilder()
+            .setKey(PartsCodec.bytes(commit.key()))
+            .setTransaction(commit.transaction().begin().value())
+            .setAt(commit.at().value());
+    for (var part : commit.parts()) {
+      message.addParts(
+          KvProto.AnnounceCommit.Part.newBuilder()
+              .setRange(part.range().value())
+              .setSpanEpoch(part.spanEpoch()));
+    }
+    return message;
+  }
+
+  static Request of(KvProto.AnnounceCommit commit) {
+    return new Request.Upkeep.AnnounceCommit(
+        PartsCodec.key(commit.getKey()),
+        new TransactionId(new Timestamp(commit.getTransaction())),
+        new Timestamp(commit.getAt()),
+        commit.getPartsList().stream()
+            .map(it ->
+                new Request.Upkeep.AnnounceCommit.Part(
+                    new RangeId(it.getRange()), it.getSpanEpoch()))
+            .toList());
   }
 }

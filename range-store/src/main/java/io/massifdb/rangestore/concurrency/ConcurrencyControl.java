@@ -158,6 +158,21 @@ public final class ConcurrencyControl {
     }
   }
 
+  /** Takes the latch if it is free; null if not. */
+  public @Nullable Guard tryAcquire(LatchSpan span) {
+    mutex.lock();
+    try {
+      LatchTable.Latches wanted = latches.acquire(List.of(span));
+      if (wanted.isGranted()) {
+        return new Guard(wanted);
+      }
+      var _ = latches.release(wanted);
+      return null;
+    } finally {
+      mutex.unlock();
+    }
+  }
+
   /** The first of the keys at which the transaction would have to wait for a lock, or null. */
   public @Nullable Key firstBlocked(
       TransactionId transaction, List<Key> keys, LockStrength strength) {
@@ -284,6 +299,11 @@ public final class ConcurrencyControl {
     } finally {
       mutex.unlock();
     }
+  }
+
+  /** Drops the locks of the transaction, and wakes those who wait for its intents. */
+  public void committed(TransactionId transaction) {
+    complete(() -> wakeWaiters(locks.committed(transaction)));
   }
 
   /** The intent of the key was resolved. */

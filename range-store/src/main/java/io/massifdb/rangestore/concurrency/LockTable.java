@@ -56,6 +56,9 @@ final class LockTable {
   /** Whose locks were dropped: a request of theirs that is still on its way takes none any more. */
   private final LinkedHashSet<TransactionId> ended = new LinkedHashSet<>();
 
+  /** The keys whose queues stand behind an intent. */
+  private final Set<Key> behindIntents = new LinkedHashSet<>();
+
   private final LockBudget budget;
 
   LockTable(LockBudget budget) {
@@ -282,6 +285,7 @@ final class LockTable {
   List<Waiter> intentFound(Key key, Intent intent) {
     Queue queue = queues.computeIfAbsent(key, _ -> new Queue());
     queue.intent = new Holder(intent.transaction(), LockStrength.EXCLUSIVE, null, intent);
+    behindIntents.add(key);
     return grant(queue, key); // its own transaction may be waiting
   }
 
@@ -309,7 +313,20 @@ final class LockTable {
       return List.of();
     }
     queue.intent = null;
+    behindIntents.remove(key);
     return grant(queue, key);
+  }
+
+  /** Neither the locks nor the intents of the transaction hold anybody up from now on. */
+  List<Waiter> committed(TransactionId transaction) {
+    List<Waiter> granted = new ArrayList<>(release(transaction, KeySpan.ALL, false));
+    for (Key key : List.copyOf(behindIntents)) {
+      Holder intent = Objects.requireNonNull(queues.get(key)).intent;
+      if (intent != null && intent.transaction().equals(transaction)) {
+        granted.addAll(intentGone(key));
+      }
+    }
+    return granted;
   }
 
   /**
@@ -367,6 +384,7 @@ final class LockTable {
     List<Waiter> woken = wake(queues);
     budget.add(-count());
     keysOf.clear();
+    behindIntents.clear();
     return woken;
   }
 
@@ -374,6 +392,7 @@ final class LockTable {
   List<Waiter> retain(KeySpan span) {
     List<Waiter> woken = wake(queues.headMap(span.start(), false));
     woken.addAll(wake(queues.tailMap(span.end(), true)));
+    behindIntents.removeIf(key -> !span.contains(key));
     int before = count();
     keysOf.values().forEach(keys -> keys.removeIf(key -> !span.contains(key)));
     keysOf.values().removeIf(TreeSet::isEmpty);

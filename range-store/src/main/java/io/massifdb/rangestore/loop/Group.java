@@ -52,7 +52,7 @@ final class Group {
   private final Installation installation;
   private final GroupSleep sleep;
   private final DurabilityOrder durability;
-  private final CommitNotices notices;
+  private final HeldAppends appends;
   private final PendingProposals pending = new PendingProposals();
   private final ProposalSpans spans = new ProposalSpans();
   private final MemberAddresses addresses = new MemberAddresses();
@@ -81,7 +81,7 @@ final class Group {
     this.publication = new Publication(loop, this, node, lease, pending);
     this.installation = new Installation(loop, this);
     this.sleep = new GroupSleep(loop, this, node, lease);
-    this.notices = new CommitNotices(node);
+    this.appends = new HeldAppends(node, loop.pace(), addresses, this::sendAppend);
     this.durability = new DurabilityOrder(replicaId, storage.initialState().hardState());
     handle.publishApplied(applied.index());
     this.machine = loop.openMachine(handle);
@@ -133,7 +133,7 @@ final class Group {
         node.campaign();
       }
     }
-    sendNotices();
+    appends.sendAll();
     node.tick();
     pending.tick(loop.ticks());
     spans.tick();
@@ -147,7 +147,7 @@ final class Group {
         && node.appliedIndex() == node.lastIndex()
         && pending.isEmpty()
         && checks.isEmpty()
-        && notices.isEmpty()
+        && appends.isEmpty()
         && applying == 0
         && eagerTicks == 0
         && installation.isIdle()
@@ -180,8 +180,20 @@ final class Group {
     }
     lease.acknowledge(message, node);
     spans.heard(message);
+    if (message instanceof Message.AppendResponse answer) {
+      appends.heard(answer);
+    }
     node.step(message);
     sleep.stepped(from, message, sign);
+    // The follower that got its entries late cannot win. This one need not wait for its own
+    // timeout, only for its promise.
+    if (message instanceof Message.PreVoteRequest request
+        && request.lastIndex() < node.lastIndex()
+        && request.lastTerm() == node.term()
+        && node.role() == Role.FOLLOWER
+        && !sleep.isAsleep()) {
+      node.campaign();
+    }
     loop.dirty(this);
   }
 
@@ -259,19 +271,15 @@ final class Group {
         applyQueue.postEntries(apply.entries(), () -> apply(apply, proposals));
       }
       case Message.InstallSnapshot install -> sendSnapshot(install);
-      case Message.AppendEntries append -> {
-        if (!notices.hold(append)) {
-          send(append.withStamp(loop.stamp()));
-        }
-      }
+      case Message.AppendEntries append -> appends.add(append);
       case Message.Heartbeat heartbeat -> send(heartbeat.withStamp(loop.stamp()));
       default -> send(message);
     }
   }
 
-  private void sendNotices() {
-    for (Message.AppendEntries notice : notices.take()) {
-      send(notice.withStamp(loop.stamp()));
+  private void sendAppend(Message.AppendEntries append) {
+    if (!destroyed) {
+      send(append.withStamp(loop.stamp()));
     }
   }
 
@@ -396,7 +404,7 @@ final class Group {
         applied.descriptor().map(each -> each.replica(replicaId).isPresent()).orElse(true);
     if (!described && !applied.state().configuration().contains(replicaId)) {
       drain(); // a leader that removed itself tells the others first
-      sendNotices();
+      appends.sendAll();
       leave();
     }
   }
@@ -467,6 +475,7 @@ final class Group {
       return;
     }
     sleep.wake();
+    loop.pace().noteProposal();
     switch (proposal.apply(node)) {
       case ProposalAnswer.Appended appended -> {
         pending.add(appended.index(), appended.term(), outcome);

@@ -78,6 +78,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final Map<RangeId, Long> leaving = new ConcurrentHashMap<>();
   private final NavigableMap<RangeId, Group> awake = new TreeMap<>();
   private final LoopCalls calls = new LoopCalls(this);
+  private final FollowerPace pace = new FollowerPace(this);
   private final NodeLinks links = new NodeLinks(this);
   private final AtomicBoolean failed = new AtomicBoolean();
   private final Set<Group> dirty = new LinkedHashSet<>();
@@ -431,6 +432,10 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   boolean isStalled() {
     return stalls.isStalled();
+  }
+
+  FollowerPace pace() {
+    return pace;
   }
 
   NodeLinks links() {

@@ -254,7 +254,12 @@ public final class MvccReader {
 
   public @Nullable TransactionRecord record(Key anchor, TransactionId transaction) {
     byte[] encoded = engine.get(Family.META, LocalKeys.record(anchor, transaction).bytes());
-    return encoded == null ? null : TransactionRecord.decode(encoded);
+    return encoded == null || Receipt.is(encoded) ? null : TransactionRecord.decode(encoded);
+  }
+
+  /** Whether the transaction's write of the key has left a {@link Receipt}. */
+  public boolean hasReceipt(Key key, TransactionId transaction) {
+    return Receipt.is(meta(LocalKeys.record(key, transaction)));
   }
 
   /** A record and where it was found. */
@@ -267,7 +272,7 @@ public final class MvccReader {
       for (iterator.seekToFirst(); iterator.isValid() && found.size() < max; iterator.next()) {
         byte[] key = iterator.key();
         TransactionId transaction = LocalKeys.transactionOf(key);
-        if (!transaction.begin().isAfter(begin)) {
+        if (!transaction.begin().isAfter(begin) && !Receipt.is(iterator.value())) {
           TransactionRecord record = TransactionRecord.decode(iterator.value());
           found.add(new FoundRecord(LocalKeys.anchorOf(key), transaction, record));
         }

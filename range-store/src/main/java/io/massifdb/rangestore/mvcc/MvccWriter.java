@@ -104,6 +104,12 @@ public final class MvccWriter {
     batch.put(Family.META, LocalKeys.record(anchor, transaction).bytes(), record.encode());
   }
 
+  /** Leaves a {@link Receipt}. */
+  public void receipt(Key key, TransactionId transaction) {
+    batch.put(Family.META, LocalKeys.record(key, transaction).bytes(), Receipt.encode());
+  }
+
+  /** Removes a record or a receipt. */
   public void removeRecord(Key anchor, TransactionId transaction) {
     batch.delete(Family.META, LocalKeys.record(anchor, transaction).bytes());
   }

@@ -5,10 +5,12 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.Version;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,9 @@ final class Attempt {
 
   /** Kept here too, since the store may forget a fate between two looks at one intent. */
   private final Map<TransactionId, Fate> fates = new HashMap<>();
+
+  /** ZERO for a transaction whose commit had not been announced when this evaluation looked. */
+  private final Map<TransactionId, Timestamp> announced = new HashMap<>();
 
   private final Map<TransactionId, Integer> passed = new LinkedHashMap<>();
 
@@ -47,6 +52,39 @@ final class Attempt {
   /** Null while the transaction is not known to have ended. */
   @Nullable Fate fate(TransactionId transaction) {
     return fates.computeIfAbsent(transaction, store.finished()::find);
+  }
+
+  /**
+   * The timestamp at which the intent's gateway has announced its commit, or null. The answer holds
+   * for the whole evaluation.
+   */
+  @Nullable Timestamp announcedAt(Intent intent) {
+    Timestamp at = announced.computeIfAbsent(intent.transaction(), this::lookUpAnnouncement);
+    return intent.timestamp().isAfter(at) ? null : at;
+  }
+
+  private Timestamp lookUpAnnouncement(TransactionId transaction) {
+    Fate fate = store.announced().find(transaction);
+    return fate == null ? Timestamp.ZERO : Objects.requireNonNull(fate.committedAt());
+  }
+
+  /** Whether the commit was announced after this evaluation had looked. */
+  boolean hasMissedAnnouncement(Intent intent) {
+    return announcedAt(intent) == null
+        && !intent.timestamp().isAfter(lookUpAnnouncement(intent.transaction()));
+  }
+
+  void beginEvaluation() {
+    announced.clear();
+  }
+
+  /** The version that an intent stands for if its commit was announced; else null. */
+  @Nullable Version announcedVersion(@Nullable Intent intent) {
+    Timestamp at = intent == null ? null : announcedAt(intent);
+    Intent.Provisional last = intent == null ? null : intent.newest();
+    return intent == null || at == null || last == null
+        ? null
+        : new Version(at, intent.transaction(), last.value());
   }
 
   RowFates rowFates() {
@@ -80,7 +118,7 @@ final class Attempt {
 
   /** Is it the intent of another transaction that has not ended, as far as the store knows? */
   boolean isLive(Intent intent, @Nullable TransactionId reader) {
-    if (intent.isOf(reader)) {
+    if (intent.isOf(reader) || announcedAt(intent) != null) {
       return false;
     }
     if (fate(intent.transaction()) == null) {
@@ -105,7 +143,7 @@ final class Attempt {
    */
   @Nullable Timestamp committedAt(Intent intent) {
     Fate fate = fates.get(intent.transaction());
-    Timestamp at = fate == null ? null : fate.committedAt();
+    Timestamp at = fate == null ? announcedAt(intent) : fate.committedAt();
     return at == null || intent.timestamp().isAfter(at) ? null : at;
   }
 

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +96,7 @@ final class BatchExecution {
       }
     }
     duplicates = new DuplicateWaits(replica, batch);
-    locks = new LocksInTheWay(replica, batch, writtenKeys, duplicates);
+    locks = new LocksInTheWay(replica, batch, writtenKeys, duplicates, attempt);
   }
 
   /** The batch has waited so long for its begin timestamp. */
@@ -298,6 +299,7 @@ final class BatchExecution {
       return new Round.Again(false);
     }
 
+    attempt.beginEvaluation();
     Round way = speculatedOn();
     if (way != null) {
       return way;
@@ -464,6 +466,10 @@ final class BatchExecution {
     }
     Map.Entry<Key, Intent> first = conflict.intents().entrySet().iterator().next();
     replica.concurrency().intentFound(first.getKey(), first.getValue());
+    if (attempt.hasMissedAnnouncement(first.getValue())) {
+      replica.concurrency().intentGone(first.getKey());
+      return new Round.Again(false);
+    }
     return new Round.Met(Obstacle.intents(conflict, locks.hasUndecided()));
   }
 
@@ -511,15 +517,18 @@ final class BatchExecution {
       LatchHold hold,
       ClosingTracker.@Nullable Hold closing)
       throws InterruptedException {
+    Supplier<CompletableFuture<ProposalOutcome>> command =
+        () ->
+            replica
+                .proposer()
+                .propose(
+                    tenure,
+                    turn.state().descriptor().epoch(),
+                    turn.writer,
+                    Command.Effects.NONE,
+                    closing);
     CompletableFuture<ProposalOutcome> proposal =
-        replica
-            .proposer()
-            .propose(
-                tenure,
-                turn.state().descriptor().epoch(),
-                turn.writer,
-                Command.Effects.NONE,
-                closing);
+        writtenKeys.isEmpty() ? command.get() : replica.riders().takeAlong(turn, command);
     boolean done = false;
     inDoubt = true;
     try {

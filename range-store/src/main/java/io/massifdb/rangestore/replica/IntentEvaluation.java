@@ -9,7 +9,10 @@ import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.mvcc.TransactionRecord;
+import io.massifdb.rangestore.mvcc.Version;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves and trims the intents of a span. One batch does one page, and answers {@link
@@ -21,6 +24,8 @@ final class IntentEvaluation {
   static Answer resolve(Turn turn, Request.ResolveIntent resolve) {
     if (!resolve.span().isPoint()) {
       turn.attempt.finished(resolve.transaction(), new Fate(resolve.committedAt()));
+    } else if (!hasIntent(turn, resolve)) {
+      return removeReceipt(turn, resolve);
     }
     return forEachIntent(
         turn,
@@ -32,6 +37,57 @@ final class IntentEvaluation {
                 intent,
                 resolve.committedAt(),
                 () -> turn.reader.newestAtOrBelow(key, intent.timestamp())));
+  }
+
+  /** Whether the one key of the request still has the intent. */
+  static boolean hasIntent(Turn turn, Request.ResolveIntent resolve) {
+    Intent intent = turn.reader.intent(resolve.span().start());
+    return intent != null && intent.isOf(resolve.transaction());
+  }
+
+  /**
+   * Only who has seen the record COMMITTED asks for a resolution, so no recovery needs the receipt
+   * any more.
+   */
+  static Answer removeReceipt(Turn turn, Request.ResolveIntent resolve) {
+    Key key = resolve.span().start();
+    if (turn.reader.hasReceipt(key, resolve.transaction())) {
+      turn.writer.removeRecord(key, resolve.transaction());
+    }
+    return new Answer.Done();
+  }
+
+  /**
+   * Makes room for a write: a foreign intent whose commit was announced becomes a version in the
+   * writer's own command. Returns that version, or null if the intent stays.
+   */
+  static @Nullable Version resolveAnnounced(Turn turn, Key key, @Nullable Intent intent) {
+    if (intent == null
+        || intent.isOf(turn.own())
+        || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES) {
+      return null;
+    }
+    Version version = turn.attempt.announcedVersion(intent);
+    if (version != null) {
+      turn.writer.resolve(key, intent, version.timestamp(), () -> null);
+      keepProof(turn, key, intent);
+    }
+    return version;
+  }
+
+  /**
+   * The record may still say STAGING, and garbage collection may remove the version. A recovery
+   * would then miss the write, and abort a commit that was acknowledged.
+   */
+  private static void keepProof(Turn turn, Key key, Intent intent) {
+    if (!key.equals(intent.anchor())) {
+      turn.writer.receipt(key, intent.transaction());
+    } else if (turn.reader.record(key, intent.transaction())
+        instanceof TransactionRecord.Staging staging) {
+      // The record needs no latch: others can only write the same, and it is not removed while this
+      // intent is there.
+      turn.writer.record(key, intent.transaction(), CommitEvaluation.committed(staging));
+    }
   }
 
   static Answer trim(Turn turn, Request.TrimIntents trim) {

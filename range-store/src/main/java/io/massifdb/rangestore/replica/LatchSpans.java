@@ -4,6 +4,7 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.rangestore.concurrency.LatchSpan;
@@ -23,10 +24,14 @@ final class LatchSpans {
       releasesLocks |= request instanceof Request.ReleaseLocks;
     }
     if (releasesLocks) {
-      // Not while the locks are handed over: they would be given back here and held there.
-      spans.add(LatchSpan.read(KeySpan.of(LocalKeys.leftLocks(batch.range()))));
+      spans.add(ofLockRelease(batch.range()));
     }
     return spans;
+  }
+
+  /** Locks that are being handed over must not be released: they would stay held at the heir. */
+  static LatchSpan ofLockRelease(RangeId range) {
+    return LatchSpan.read(KeySpan.of(LocalKeys.leftLocks(range)));
   }
 
   private static void add(BatchRequest batch, Request request, List<LatchSpan> spans) {

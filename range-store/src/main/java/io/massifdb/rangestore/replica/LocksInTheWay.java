@@ -22,9 +22,15 @@ final class LocksInTheWay {
   private final BatchRequest batch;
   private final List<Key> writtenKeys;
   private final DuplicateWaits duplicates;
+  private final Attempt attempt;
 
   LocksInTheWay(
-      Replica replica, BatchRequest batch, List<Key> writtenKeys, DuplicateWaits duplicates) {
+      Replica replica,
+      BatchRequest batch,
+      List<Key> writtenKeys,
+      DuplicateWaits duplicates,
+      Attempt attempt) {
+    this.attempt = attempt;
     this.replica = replica;
     this.batch = batch;
     this.writtenKeys = writtenKeys;
@@ -82,9 +88,9 @@ final class LocksInTheWay {
       // holder's other changes out of its snapshot.
       case IF_PRESENT, IF_SAME_ROW ->
           get.waitPolicy() == WaitPolicy.WAIT
-              && ReadEvaluation.isPresent(reader, get.key(), header().readTimestamp())
+              && isPresent(reader, get.key(), header().readTimestamp())
               && !hasDeparted(reader, get.key());
-      case IF_ABSENT -> reader.newest(get.key()) == null;
+      case IF_ABSENT -> reader.newest(get.key()) == null && announced(reader, get.key()) == null;
     };
   }
 
@@ -114,6 +120,12 @@ final class LocksInTheWay {
   private boolean hasDeparted(MvccReader reader, Key key) {
     Version newest = reader.newest(key);
     Timestamp at = header().readTimestamp();
+    Version announced = announced(reader, key);
+    if (announced != null
+        && announced.timestamp().isAfter(at)
+        && attempt.rowFates().by(key, announced) != null) {
+      return true;
+    }
     return newest != null
         && newest.timestamp().isAfter(at)
         && replica.services().intents().rowFates().first(key, reader, at) != null;
@@ -123,8 +135,19 @@ final class LocksInTheWay {
   private boolean isDuplicate(Key key) {
     return batch.requests().stream()
             .anyMatch(it -> it instanceof Request.ConditionalPut put && put.key().equals(key))
-        && replica.reader().intent(key) == null
-        && ReadEvaluation.isPresent(replica.reader(), key, Timestamp.MAX);
+        && (replica.reader().intent(key) == null || announced(replica.reader(), key) != null)
+        && isPresent(replica.reader(), key, Timestamp.MAX);
+  }
+
+  private boolean isPresent(MvccReader reader, Key key, Timestamp at) {
+    Version announced = announced(reader, key);
+    return announced == null || announced.timestamp().isAfter(at)
+        ? ReadEvaluation.isPresent(reader, key, at)
+        : announced.value() != null;
+  }
+
+  private @Nullable Version announced(MvccReader reader, Key key) {
+    return attempt.announcedVersion(reader.intent(key));
   }
 
   private TransactionHeader header() {

@@ -229,6 +229,10 @@ final class ObstacleWait {
   private boolean settle(List<Map.Entry<Key, Intent>> ofOne) {
     Intent intent = ofOne.getFirst().getValue();
     List<Key> keys = ofOne.stream().map(Map.Entry::getKey).toList();
+    if (attempt.hasMissedAnnouncement(intent)) {
+      concurrency.committed(intent.transaction());
+      return true;
+    }
     Fate fate = attempt.fate(intent.transaction());
     if (fate == null) {
       Duration budget = deadline.atMost(settings.proposalWait());

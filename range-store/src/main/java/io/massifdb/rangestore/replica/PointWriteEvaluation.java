@@ -59,13 +59,16 @@ final class PointWriteEvaluation {
         return missed;
       }
     }
-    if (intent != null && !intent.isOf(turn.own())) {
+    Version resolved = IntentEvaluation.resolveAnnounced(turn, key, intent);
+    if (resolved != null) {
+      intent = null;
+    } else if (intent != null && !intent.isOf(turn.own())) {
       return turn.conflict(Turn.Conflict.ofWrite(key, intent));
     }
     if (write.ofSnapshot() && turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
       return turn.conflict(Turn.Conflict.ofWrite(Map.of()));
     }
-    Version newest = turn.reader.newest(key);
+    Version newest = resolved != null ? resolved : turn.reader.newest(key);
     turn.writer.foundNewest(key, newest);
     Answer ended =
         intent != null
@@ -113,7 +116,7 @@ final class PointWriteEvaluation {
         && !turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
       return null;
     }
-    Departure departure = turn.departure(key, newest, null);
+    Departure departure = turn.departure(key, newest, intent);
     if (departure == null && wouldWrite(write, valueAt(turn, key, intent))) {
       return null;
     }

@@ -398,12 +398,13 @@ final class ReadEvaluation {
             && intent.isOf(query.transaction())
             && intent.holds(query.sequence())
             && !intent.timestamp().isAfter(query.at());
-    if (laid || query.at().equals(turn.reader.ownVersion(key, query.transaction()))) {
+    if (laid
+        || turn.reader.hasReceipt(key, query.transaction())
+        || query.at().equals(turn.reader.ownVersion(key, query.transaction()))) {
       return new Answer.InPlace(true);
     }
     // Below the garbage collection threshold this is as certain: it passes no intent, no write
-    // comes
-    // below it any more, and a version would have a record that says COMMITTED.
+    // comes below it any more, and a version would have a receipt, or a record that says COMMITTED.
     turn.tenure.cache().add(KeySpan.of(key), query.at(), null);
     return new Answer.InPlace(false);
   }

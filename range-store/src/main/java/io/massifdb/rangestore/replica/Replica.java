@@ -80,6 +80,7 @@ public final class Replica {
   private final HistoryGuard historyGuard = new HistoryGuard(this);
   private final HistoryMove historyMove;
   private final RangeSize size;
+  private final Riders riders;
   private final IntentSettler settler = new IntentSettler(this);
   private final LongAdder batches = new LongAdder();
   private final LongAdder followerReads = new LongAdder();
@@ -113,6 +114,7 @@ public final class Replica {
     garbage = new GarbageCollection(this, applier, sweeper);
     historyMove = new HistoryMove(this, sweeper);
     size = new RangeSize(this, applier);
+    riders = new Riders(this);
     origins = new RequestOrigins(services.clock().monotonicNanos());
     load =
         new LoadMeter(
@@ -228,6 +230,9 @@ public final class Replica {
         return refused(batch, Answer.Reason.INVALID, malformed);
       }
       Request first = batch.requests().getFirst();
+      if (first instanceof Request.Upkeep.AnnounceCommit commit) {
+        return CommitAnnouncement.receive(this, commit);
+      }
       if (first instanceof Request.Split split) {
         return new SplitExecution(this, split, deadline).run();
       }
@@ -262,7 +267,9 @@ public final class Replica {
       settler.observe(first);
       SignsOfLife.note(this, first);
       size.makeRoom(batch, deadline);
-      return new BatchExecution(this, batch, deadline).run();
+      return riders.accepts(batch)
+          ? riders.execute(batch, deadline)
+          : new BatchExecution(this, batch, deadline).run();
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
     } catch (InterruptedException interrupted) {
@@ -384,6 +391,7 @@ public final class Replica {
           new BatchResult.Answers(
               List.of(garbage.clear(clear.span(), clear.droppedAt(), clear.hurried())));
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
+      case Request.Upkeep.AnnounceCommit _ -> throw new AssertionError("it needs no lease");
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
       case Request.Upkeep.ReadChanges read ->
           new ChangeExecution(this, batch, read, deadline).run();
@@ -501,6 +509,10 @@ public final class Replica {
 
   HistoryGuard historyGuard() {
     return historyGuard;
+  }
+
+  Riders riders() {
+    return riders;
   }
 
   IntentSettler settler() {

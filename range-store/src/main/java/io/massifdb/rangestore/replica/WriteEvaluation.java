@@ -75,7 +75,10 @@ final class WriteEvaluation {
       @Nullable Timestamp readAt,
       boolean onlyIfAbsent) {
     Intent intent = turn.reader.intent(key);
-    if (intent != null && !intent.isOf(turn.own())) {
+    Version newest = IntentEvaluation.resolveAnnounced(turn, key, intent);
+    if (newest != null) {
+      intent = null;
+    } else if (intent != null && !intent.isOf(turn.own())) {
       turn.conflict(Turn.Conflict.ofWrite(inTheWay(turn, index, key, intent)));
       return null;
     }
@@ -83,8 +86,7 @@ final class WriteEvaluation {
     if (intent != null && intent.isPast(sequence)) {
       placement = new Placement.There(intent.timestamp());
     } else {
-      Version newest = null;
-      if (onlyIfAbsent || !isUnwritten(turn, key, readAt)) {
+      if (newest == null && (onlyIfAbsent || !isUnwritten(turn, key, readAt))) {
         newest = turn.reader.newest(key);
         turn.writer.foundNewest(key, newest);
       }

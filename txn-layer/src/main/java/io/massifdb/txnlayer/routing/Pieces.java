@@ -55,6 +55,7 @@ final class Pieces {
           Request.TransferLease _,
           Request.Upkeep.CloseTimestamps _,
           Request.Upkeep.Ingest _,
+          Request.Upkeep.AnnounceCommit _,
           Request.Upkeep.ReadChanges _,
           Request.Upkeep.ReleaseBorder _,
           Request.Upkeep.ChangeVoters _,

@@ -1,0 +1,73 @@
+package io.massifdb.rangestore.loop;
+
+import io.massifdb.kvapi.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Decides for all groups of a store when appends are batched, and which nodes get theirs at once.
+ * The groups must agree, because they share frames and syncs. If a fast node falls behind, commits
+ * wait for one period, and then another has overtaken it. Confined to the loop's thread.
+ */
+final class FollowerPace {
+  private static final Duration PERIOD = Duration.ofMillis(8);
+
+  /** In one of so many periods nothing is held, so that the nodes race on equal terms. */
+  private static final int RACE_EVERY = 32;
+
+  private final RaftLoop loop;
+  private final Set<HeldAppends> due = new LinkedHashSet<>();
+
+  /** The node that has overtaken another last has the highest rank. */
+  private final Map<NodeId, Long> ranks = new HashMap<>();
+
+  private long highestRank;
+  private long period;
+  private boolean batching;
+
+  FollowerPace(RaftLoop loop) {
+    this.loop = loop;
+  }
+
+  /** A group proposes a command. The store is under load if the last period had one too. */
+  void noteProposal() {
+    long present = Math.floorDiv(loop.nowNanos(), PERIOD.toNanos());
+    if (present != period) {
+      batching = present == period + 1 && present % RACE_EVERY != 0;
+      period = present;
+    }
+  }
+
+  boolean isBatching() {
+    return batching;
+  }
+
+  long period() {
+    return period;
+  }
+
+  boolean isFaster(NodeId node, NodeId than) {
+    int order = Long.compare(ranks.getOrDefault(node, 0L), ranks.getOrDefault(than, 0L));
+    return order != 0 ? order > 0 : node.compareTo(than) < 0;
+  }
+
+  void overtakes(NodeId node) {
+    ranks.put(node, ++highestRank);
+  }
+
+  /** Has the entries sent within one period. */
+  void atEndOfPeriod(HeldAppends appends) {
+    if (due.isEmpty()) {
+      var _ = loop.seams().clock().schedule(PERIOD, () -> loop.post(this::sendDue));
+    }
+    due.add(appends);
+  }
+
+  private void sendDue() {
+    due.forEach(HeldAppends::sendEntries);
+    due.clear();
+  }
+}

@@ -1,0 +1,51 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl;
+import io.massifdb.rangestore.concurrency.FinishedTransactions;
+import java.util.List;
+
+/** What a store does when a gateway announces a commit. It waits for nothing. */
+final class CommitAnnouncement {
+  private CommitAnnouncement() {}
+
+  /** Any replica of the store can be the addressee. */
+  static BatchResult receive(Replica addressee, Request.Upkeep.AnnounceCommit commit) {
+    // First, so that the waiters who are woken pass the intents.
+    addressee
+        .services()
+        .intents()
+        .announced()
+        .add(commit.transaction(), new FinishedTransactions.Fate(commit.at()));
+    boolean all = true;
+    for (var part : commit.parts()) {
+      Replica replica = addressee.host().replicaOf(part.range()).orElse(null);
+      all &= replica != null && unlock(replica, part.spanEpoch(), commit.transaction());
+    }
+    return new BatchResult.Answers(
+        List.of(
+            all
+                ? new Answer.Done()
+                : new Answer.Refused(
+                    Answer.Reason.LOCK_NOT_AVAILABLE, "some locks may be held elsewhere")));
+  }
+
+  /** Returns false if a split, a merge or a move of the lease may have taken locks along. */
+  private static boolean unlock(Replica replica, long spanEpoch, TransactionId transaction) {
+    ConcurrencyControl.Guard guard =
+        replica.concurrency().tryAcquire(LatchSpans.ofLockRelease(replica.range()));
+    boolean hasAll =
+        guard != null
+            && replica.tenures().present() != null
+            && !replica.state().isFrozen()
+            && replica.state().descriptor().epoch().span() == spanEpoch;
+    replica.concurrency().committed(transaction);
+    if (guard != null) {
+      guard.release();
+    }
+    return hasAll;
+  }
+}

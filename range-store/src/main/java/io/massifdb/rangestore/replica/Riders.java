@@ -1,0 +1,223 @@
+package io.massifdb.rangestore.replica;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.concurrency.ConcurrencyControl;
+import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.mvcc.LocalKeys;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the clean-up of announced commits join the commands that a busy range proposes anyway.
+ * Nobody waits for that clean-up, so it never queues for a latch while it rides. What finds no
+ * command in time is executed as a batch of its own. Thread-safe.
+ */
+final class Riders {
+  private static final Duration PATIENCE = Duration.ofMillis(30);
+
+  /** So many requests join one command at most, and so many of one batch wait. */
+  private static final int RIDERS_MAX = 256;
+
+  private static final int COMMAND_BYTES_MAX = 64 << 10;
+
+  private final Replica replica;
+  private final RecordEvaluation records = new RecordEvaluation();
+  private final Queue<Rider> waiting = new ConcurrentLinkedQueue<>();
+  private volatile long lastCommandNanos;
+  private volatile long commandBeforeNanos;
+
+  /** The answer is null if the request has to be executed by itself. */
+  private record Rider(Request request, CompletableFuture<@Nullable Answer> answer) {}
+
+  /** A request that was evaluated into a command, with the latch that it holds until that ends. */
+  private record Seat(Rider rider, Answer answer, ConcurrencyControl.@Nullable Guard latch) {}
+
+  Riders(Replica replica) {
+    this.replica = replica;
+    lastCommandNanos = nanos() - PATIENCE.toNanos();
+    commandBeforeNanos = lastCommandNanos;
+  }
+
+  /** Whether the batch is such clean-up, and a command is likely to come. */
+  boolean accepts(BatchRequest batch) {
+    return batch.transaction() == null
+        && batch.requests().size() <= RIDERS_MAX
+        && nanos() - commandBeforeNanos < PATIENCE.toNanos()
+        && batch.requests().stream().allMatch(this::isOfAnnouncedCommit)
+        && replica.mismatch(batch) == null;
+  }
+
+  private boolean isOfAnnouncedCommit(Request request) {
+    TransactionId transaction =
+        switch (request) {
+          case Request.RecoverTransaction recover when recover.allInPlace() ->
+              recover.transaction();
+          case Request.ResolveIntent resolve when resolve.span().isPoint() -> resolve.transaction();
+          case Request.RemoveRecord remove -> remove.transaction();
+          default -> null;
+        };
+    return transaction != null
+        && replica.services().intents().announced().find(transaction) != null;
+  }
+
+  BatchResult execute(BatchRequest batch, Deadline deadline) throws InterruptedException {
+    List<Rider> riders =
+        batch.requests().stream().map(it -> new Rider(it, new CompletableFuture<>())).toList();
+    waiting.addAll(riders);
+    try {
+      var _ =
+          replica
+              .services()
+              .clock()
+              .await(
+                  CompletableFuture.allOf(
+                      riders.stream().map(Rider::answer).toArray(CompletableFuture<?>[]::new)),
+                  deadline.atMost(PATIENCE));
+    } finally {
+      // One that is on its way is executed once more, which changes nothing.
+      riders.forEach(rider -> rider.answer().complete(null));
+      waiting.removeIf(rider -> rider.answer().isDone());
+    }
+    List<Request> left =
+        riders.stream().filter(it -> it.answer().join() == null).map(Rider::request).toList();
+    BatchResult result =
+        left.isEmpty()
+            ? new BatchResult.Answers(List.of())
+            : new BatchExecution(
+                    replica,
+                    new BatchRequest(
+                        batch.range(), batch.epoch(), null, left, batch.budgetMillis()),
+                    deadline)
+                .run();
+    if (!(result instanceof BatchResult.Answers executed)) {
+      return result;
+    }
+    Iterator<Answer> ofLeft = executed.answers().iterator();
+    List<Answer> answers = new ArrayList<>(riders.size());
+    for (Rider rider : riders) {
+      answers.add(Objects.requireNonNullElseGet(rider.answer().join(), ofLeft::next));
+    }
+    return new BatchResult.Answers(answers);
+  }
+
+  /** Adds waiting requests to the writes of an evaluation, and then proposes its command. */
+  CompletableFuture<ProposalOutcome> takeAlong(
+      Turn turn, Supplier<CompletableFuture<ProposalOutcome>> command) {
+    commandBeforeNanos = lastCommandNanos;
+    lastCommandNanos = nanos();
+    if (waiting.isEmpty()) {
+      return command.get();
+    }
+    List<Seat> seats = new ArrayList<>();
+    try {
+      board(turn, seats);
+      CompletableFuture<ProposalOutcome> proposal = command.get();
+      var _ = proposal.whenComplete((outcome, _) -> alight(seats, outcome));
+      return proposal;
+    } catch (RuntimeException e) {
+      alight(seats, null);
+      throw e;
+    }
+  }
+
+  private void board(Turn turn, List<Seat> seats) {
+    List<Rider> later = new ArrayList<>();
+    while (seats.size() + later.size() < RIDERS_MAX
+        && turn.writer.batch().sizeBytes() < COMMAND_BYTES_MAX) {
+      Rider rider = waiting.poll();
+      if (rider == null) {
+        break;
+      }
+      if (rider.answer().isDone() || !turn.state().span().contains(rider.request().span())) {
+        rider.answer().complete(null);
+        continue;
+      }
+      Seat seat = seat(turn, rider);
+      if (seat == null) {
+        later.add(rider);
+      } else {
+        seats.add(seat);
+      }
+    }
+    waiting.addAll(later);
+  }
+
+  /** Returns null if the request should try the next command. */
+  private @Nullable Seat seat(Turn turn, Rider rider) {
+    return switch (rider.request()) {
+      case Request.RecoverTransaction recover ->
+          latched(
+              rider,
+              LocalKeys.record(recover.anchor(), recover.transaction()),
+              () -> records.recover(turn, recover));
+      // A refusal would not discard the command any more, and writes nothing itself.
+      case Request.RemoveRecord remove ->
+          latched(
+              rider,
+              LocalKeys.record(remove.anchor(), remove.transaction()),
+              () -> records.remove(turn, remove));
+      case Request.ResolveIntent resolve -> resolution(turn, rider, resolve);
+      default -> throw new AssertionError("no clean-up: " + rider.request());
+    };
+  }
+
+  private @Nullable Seat resolution(Turn turn, Rider rider, Request.ResolveIntent resolve) {
+    Key key = resolve.span().start();
+    // An intent that has gone never comes back, so a hot row need not be latched.
+    if (!IntentEvaluation.hasIntent(turn, resolve)) {
+      return new Seat(rider, IntentEvaluation.removeReceipt(turn, resolve), null);
+    }
+    // Who has locked the row is about to resolve the intent, and would have to wait for the latch.
+    return replica
+                .concurrency()
+                .firstBlocked(resolve.transaction(), List.of(key), LockStrength.SHARED)
+            != null
+        ? null
+        : latched(rider, key, () -> IntentEvaluation.resolve(turn, resolve));
+  }
+
+  private @Nullable Seat latched(Rider rider, Key key, Supplier<Answer> evaluation) {
+    ConcurrencyControl.Guard latch = replica.concurrency().tryAcquire(LatchSpan.write(key));
+    if (latch == null) {
+      return null;
+    }
+    try {
+      return new Seat(rider, evaluation.get(), latch);
+    } catch (RuntimeException e) {
+      latch.release();
+      throw e;
+    }
+  }
+
+  private void alight(List<Seat> seats, @Nullable ProposalOutcome outcome) {
+    boolean done = outcome instanceof ProposalOutcome.Applied applied && applied.result() == null;
+    for (Seat seat : seats) {
+      if (seat.rider().request() instanceof Request.ResolveIntent resolve) {
+        replica.concurrency().release(resolve.transaction(), resolve.span());
+      }
+      if (seat.latch() != null) {
+        seat.latch().release();
+      }
+      seat.rider().answer().complete(done ? seat.answer() : null);
+    }
+  }
+
+  private long nanos() {
+    return replica.services().clock().monotonicNanos();
+  }
+}
