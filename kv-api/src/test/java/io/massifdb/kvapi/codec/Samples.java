@@ -122,7 +122,7 @@ final class Samples {
         new RangeEpoch(random.nextLong(99), random.nextLong(99)));
   }
 
-  static final int REQUEST_CASES = 30;
+  static final int REQUEST_CASES = 31;
 
   Request request(int which) {
     LockStrength lock = oneOf(List.of(LockStrength.values()));
@@ -206,6 +206,14 @@ final class Samples {
         yield new Request.Upkeep.Ingest(
             entries.take(), timestamp(), maybeTimestamp(), random.nextBoolean());
       }
+      case 30 ->
+          new Request.Upkeep.AnnounceCommit(
+              key(),
+              new TransactionId(timestamp()),
+              timestamp(),
+              list(() ->
+                  new Request.Upkeep.AnnounceCommit.Part(
+                      new RangeId(random.nextInt(99)), random.nextInt(9))));
       case 24 -> new Request.Upkeep.ReleaseBorder(key());
       case 28 -> new Request.Upkeep.KeepHistory(span(), timestamp(), timestamp());
       case 29 -> {

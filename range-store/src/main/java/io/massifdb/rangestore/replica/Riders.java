@@ -13,8 +13,10 @@ import io.massifdb.rangestore.loop.ProposalOutcome;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -58,21 +60,31 @@ final class Riders {
     return batch.transaction() == null
         && batch.requests().size() <= RIDERS_MAX
         && nanos() - commandBeforeNanos < PATIENCE.toNanos()
-        && batch.requests().stream().allMatch(this::isOfAnnouncedCommit)
+        && areIndependent(batch.requests())
         && replica.mismatch(batch) == null;
   }
 
-  private boolean isOfAnnouncedCommit(Request request) {
-    TransactionId transaction =
-        switch (request) {
-          case Request.RecoverTransaction recover when recover.allInPlace() ->
-              recover.transaction();
-          case Request.ResolveIntent resolve when resolve.span().isPoint() -> resolve.transaction();
-          case Request.RemoveRecord remove -> remove.transaction();
-          default -> null;
-        };
-    return transaction != null
-        && replica.services().intents().announced().find(transaction) != null;
+  /** Riders take different commands, so two steps of one transaction must not ride. */
+  private boolean areIndependent(List<Request> requests) {
+    Map<TransactionId, Class<?>> steps = new HashMap<>();
+    for (Request request : requests) {
+      TransactionId transaction = cleanedUp(request);
+      if (transaction == null
+          || replica.services().intents().announced().find(transaction) == null
+          || !steps.computeIfAbsent(transaction, _ -> request.getClass()).isInstance(request)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static @Nullable TransactionId cleanedUp(Request request) {
+    return switch (request) {
+      case Request.RecoverTransaction recover when recover.allInPlace() -> recover.transaction();
+      case Request.ResolveIntent resolve when resolve.span().isPoint() -> resolve.transaction();
+      case Request.RemoveRecord remove -> remove.transaction();
+      default -> null;
+    };
   }
 
   BatchResult execute(BatchRequest batch, Deadline deadline) throws InterruptedException {
@@ -205,7 +217,7 @@ final class Riders {
   }
 
   private void alight(List<Seat> seats, @Nullable ProposalOutcome outcome) {
-    boolean done = outcome instanceof ProposalOutcome.Applied applied && applied.result() == null;
+    boolean done = isApplied(outcome);
     for (Seat seat : seats) {
       if (seat.rider().request() instanceof Request.ResolveIntent resolve) {
         replica.concurrency().release(resolve.transaction(), resolve.span());
@@ -215,6 +227,10 @@ final class Riders {
       }
       seat.rider().answer().complete(done ? seat.answer() : null);
     }
+  }
+
+  private static boolean isApplied(@Nullable ProposalOutcome outcome) {
+    return outcome instanceof ProposalOutcome.Applied applied && applied.result() == null;
   }
 
   private long nanos() {

@@ -7,10 +7,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** The real clock with a hand to move it on. */
 final class AdvancingClock implements Clock {
   private final AtomicLong advancedNanos = new AtomicLong();
+
+  /** Runs at the start of the next wait, on the waiting thread. */
+  final AtomicReference<@Nullable Runnable> duringNextWait = new AtomicReference<>();
 
   void advance(Duration duration) {
     advancedNanos.addAndGet(duration.toNanos());
@@ -41,6 +46,10 @@ final class AdvancingClock implements Clock {
 
   @Override
   public boolean await(CompletableFuture<?> future, Duration timeout) throws InterruptedException {
+    Runnable meanwhile = duringNextWait.getAndSet(null);
+    if (meanwhile != null) {
+      meanwhile.run();
+    }
     try {
       future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
       return true;

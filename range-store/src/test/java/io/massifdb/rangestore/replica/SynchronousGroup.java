@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -36,6 +37,7 @@ final class SynchronousGroup implements ReplicaGroup {
   private final AtomicLong term = new AtomicLong(RaftLoop.FIRST_TERM + 1);
   private volatile boolean leads = true;
   private volatile boolean holdsBack;
+  final AtomicBoolean dropsNext = new AtomicBoolean();
   final AtomicInteger proposals = new AtomicInteger();
   volatile byte[] lastCommand = {};
   final List<byte[]> applied = new CopyOnWriteArrayList<>();
@@ -106,7 +108,7 @@ final class SynchronousGroup implements ReplicaGroup {
     CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
     lastCommand = command; // before the count, for which tests wait
     proposals.incrementAndGet();
-    if (!leads || proposedTerm != term.get()) {
+    if (!leads || proposedTerm != term.get() || dropsNext.getAndSet(false)) {
       outcome.complete(new ProposalOutcome.Dropped("not leader of term " + proposedTerm));
       return outcome;
     }

@@ -168,6 +168,15 @@ public enum PlantedBug {
   STAGED_WITHOUT_BARRIER(
       "recovery does not keep a missing write from arriving later",
       without("rangestore.replica.ReadEvaluation", "queryIntent", "add", false)),
+  NO_RECEIPT(
+      "a writer resolves an announced intent and leaves no proof of it",
+      no("rangestore.replica.IntentEvaluation", "keepProof")),
+  ANNOUNCED_INTENT_OVERWRITTEN(
+      "a writer replaces an announced intent without laying its version",
+      without("rangestore.replica.IntentEvaluation", "resolveAnnounced", "resolve", false)),
+  RIDER_OF_LOST_COMMAND(
+      "clean-up counts as done although its command was not applied",
+      yes("rangestore.replica.Riders", "isApplied")),
   NOBODY_SILENT(
       "coordinators that are gone count as alive",
       no("rangestore.replica.RecordLiveness", "isSilent")),
@@ -339,6 +348,7 @@ public enum PlantedBug {
   @Nullable String test() {
     String rules = "rangestore.replica.LeaseholderRulesTest#";
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
+    String announced = "rangestore.replica.AnnouncedCommitTest#";
     String tenures = "rangestore.loop.TenureTest#";
     String loops = "rangestore.loop.RaftLoopTest#";
 
@@ -347,6 +357,9 @@ public enum PlantedBug {
           "txnlayer.IsolationScenariosTest#f31RowsThatAScanLockedBehindAProgramAreValidated";
       case PARENT_NOT_LOOKED_FOR ->
           "txnlayer.WriteThroughTest#aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves";
+      case NO_RECEIPT -> announced + "aRecoveryCommitsAfterTheVersionsWereCollected";
+      case ANNOUNCED_INTENT_OVERWRITTEN -> announced + "aWriterResolvesTheIntentInItsOwnCommand";
+      case RIDER_OF_LOST_COMMAND -> announced + "aRiderOfALostCommandIsExecutedByItself";
       case DEADLOCK_NOT_SEEN ->
           "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictim";
       case REFRESH_SEES_NOTHING ->

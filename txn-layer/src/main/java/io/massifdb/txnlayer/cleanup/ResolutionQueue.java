@@ -8,9 +8,11 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.txnlayer.routing.Deadline;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
+import io.massifdb.txnlayer.routing.SendOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +76,42 @@ public final class ResolutionQueue {
   /** Returns at once. */
   public void add(Commit commit) {
     unfinished.incrementAndGet();
-    begin(commit, commit.staged() ? Kind.COMMIT : Kind.RESOLVE);
+    if (commit.staged() && !gathers(commit)) {
+      background.execute(() -> commitWithNeighbours(commit));
+    } else {
+      begin(commit, commit.staged() ? Kind.COMMIT : Kind.RESOLVE);
+    }
+  }
+
+  private boolean gathers(Commit commit) {
+    return commit.announced() && unfinished.get() > 1;
+  }
+
+  /**
+   * A transaction that goes alone saves a command: the intents of the record's range are resolved
+   * in the one that commits the record.
+   */
+  private void commitWithNeighbours(Commit commit) {
+    RangeLocation range = sender.cache().find(commit.anchor());
+    List<Request> batch = new ArrayList<>(requests(commit, Kind.COMMIT));
+    List<KeySpan> rest = new ArrayList<>();
+    for (Request resolve : requests(commit, Kind.RESOLVE)) {
+      if (range != null && range.descriptor().span().contains(resolve.span())) {
+        batch.add(resolve);
+      } else {
+        rest.add(resolve.span());
+      }
+    }
+    if (sender.sendToOneRange(null, batch, Deadline.in(clock, BUDGET), null)
+            instanceof SendOutcome.Answered answered
+        && answered.answers().stream().allMatch(ResolutionQueue::isSuccess)) {
+      begin(
+          new Commit(
+              commit.transaction(), commit.anchor(), commit.at(), rest, false, commit.announced()),
+          rest.isEmpty() ? Kind.REMOVE : Kind.RESOLVE);
+    } else {
+      begin(commit, Kind.COMMIT);
+    }
   }
 
   /** How many transactions have a step left. */
@@ -86,7 +123,7 @@ public final class ResolutionQueue {
     List<Request> requests = requests(commit, kind);
     Step step = new Step(commit, kind, new AtomicInteger(requests.size()), new AtomicBoolean());
     List<Item> items = requests.stream().map(request -> new Item(step, request)).toList();
-    if (!commit.announced() || unfinished.get() == 1) {
+    if (!gathers(commit)) {
       sendByRange(items);
       return;
     }

@@ -28,7 +28,11 @@ final class CommitModel implements Model {
     /** ABORTED goes while messages of the transaction are on their way (F8b). */
     ABORTED_REMOVED,
     /** The commit does not wait for the largest timestamp of its intents (F5). */
-    COMMIT_BELOW_AN_INTENT
+    COMMIT_BELOW_AN_INTENT,
+    /** A writer resolves an announced intent, and leaves only a version that can be collected. */
+    NO_RECEIPT,
+    /** The commit is announced as soon as the record is STAGING. */
+    ANNOUNCED_EARLY
   }
 
   private static final int NEXT = 0;
@@ -57,7 +61,9 @@ final class CommitModel implements Model {
   private static final int REPLY_AT = 6;
   private static final int DONE = 7;
   private static final int ASKED = 8; // by the first recoverer; the second follows
-  private static final int KEY_CELLS = 10;
+  private static final int RECEIPT = 10;
+  private static final int COLLECTED = 11;
+  private static final int KEY_CELLS = 12;
 
   private static final int ABSENT = 0;
   private static final int PENDING = 1;
@@ -127,6 +133,7 @@ final class CommitModel implements Model {
     network(state, steps);
     recovery(state, steps);
     others(state, steps);
+    announced(state, steps);
   }
 
   // ---- the coordinator
@@ -260,6 +267,9 @@ final class CommitModel implements Model {
     int intent = state.get(key(k, INTENT));
     int own = state.get(key(k, OWN));
     int cache = state.get(key(k, CACHE));
+    if (state.is(key(k, COLLECTED))) {
+      return; // It is answered "unknown", which tells as much as no reply.
+    }
     Cells next = state.copy();
     if (intent > 0) {
       reply(next, k, PLACED, intent, "put " + k + " comes again", steps);
@@ -352,6 +362,7 @@ final class CommitModel implements Model {
       if (known > 0 && (intent > 0 || !state.is(key(k, DONE)))) {
         Cells next =
             state.copy().set(RESOLVE_AT, known).set(key(k, DONE), 1).set(key(k, INTENT), 0);
+        next.set(key(k, RECEIPT), 0);
         if (intent > 0 && intent <= known) {
           next.set(CONTRADICTION, next.is(key(k, OWN)) ? 1 : next.get(CONTRADICTION));
           next.set(key(k, OWN), known);
@@ -408,7 +419,10 @@ final class CommitModel implements Model {
       if (!state.is(key(k, ASKED + r))) {
         all = false;
         int intent = state.get(key(k, INTENT));
-        boolean inPlace = (intent > 0 && intent <= C) || state.get(key(k, OWN)) == C;
+        boolean inPlace =
+            (intent > 0 && intent <= C)
+                || (state.get(key(k, OWN)) == C && !state.is(key(k, COLLECTED)))
+                || state.is(key(k, RECEIPT));
         Cells next = state.copy().set(key(k, ASKED + r), 1);
         if (!inPlace) {
           next.set(recoverer(r, 1), 1);
@@ -451,6 +465,30 @@ final class CommitModel implements Model {
     }
   }
 
+  /** Writers resolve the intents of an announced commit, and the versions become garbage. */
+  private void announced(Cells state, Steps steps) {
+    int at = state.get(COORDINATOR) == TOLD ? state.get(OUTCOME) : 0;
+    if (bug == Bug.ANNOUNCED_EARLY && state.get(key(0, REPLY)) == PLACED) {
+      at = C;
+    }
+    for (int k = 0; k < keys; k++) {
+      int intent = state.get(key(k, INTENT));
+      if (intent > 0 && intent <= at) {
+        Cells next = decide(state.copy(), at).set(key(k, INTENT), 0).set(key(k, OWN), at);
+        if (k > 0) {
+          next.set(key(k, RECEIPT), bug == Bug.NO_RECEIPT ? 0 : 1);
+        } else if (state.get(RECORD) == STAGING) {
+          next.set(RECORD, COMMITTED);
+        }
+        steps.add("a writer resolves key " + k + " on the announcement", next);
+      }
+      if (k > 0 && state.is(key(k, OWN))) {
+        steps.add(
+            "the version of key " + k + " is collected", state.copy().set(key(k, COLLECTED), 1));
+      }
+    }
+  }
+
   // ---- what must hold
 
   @Override
@@ -462,6 +500,9 @@ final class CommitModel implements Model {
     for (int k = 0; k < keys; k++) {
       int intent = state.get(key(k, INTENT));
       int own = state.get(key(k, OWN));
+      if (state.is(key(k, RECEIPT)) && state.get(RECORD) == ABSENT) {
+        return "a receipt outlives its record";
+      }
       if (outcome == NOT_COMMITTED && own > 0) {
         return "an aborted transaction has a version";
       }
