@@ -139,6 +139,7 @@ final class Applier {
   }
 
   private void write() {
+    machine.endBatch(batch);
     state.write(range, batch);
     engine.write(batch);
     batch = new WriteBatch();

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * for the latched keys, since intents change only under write latches. Guarded by {@code lock}.
  */
 public final class IntentIndex {
+  /** An intent up to this size is kept with its key: it is read again within milliseconds. */
+  private static final int KEPT_BYTES_MAX = 512;
+
   private final ReentrantLock lock = new ReentrantLock();
   private final IntentLimits limits;
   private IntentRuns runs;
@@ -108,7 +111,8 @@ public final class IntentIndex {
     @Override
     public void put(Family family, byte[] key, byte[] value) {
       if (family == Family.INTENT) {
-        runs.add(new Key(key), ++added > limits.many());
+        runs.add(
+            new Key(key), ++added > limits.many(), value.length <= KEPT_BYTES_MAX ? value : null);
       }
     }
 
@@ -146,6 +150,16 @@ public final class IntentIndex {
   /** False if the key has no intent. True if it may have one. */
   public boolean mayContain(Key key) {
     return !empty && locked(() -> runs.covers(key));
+  }
+
+  /** The encoded intent of the key as of the last command; null if only the engine can tell. */
+  byte @Nullable [] kept(Key key) {
+    lock.lock();
+    try {
+      return runs.intentAt(key);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** True if the span has no intent. False if it may have one. */

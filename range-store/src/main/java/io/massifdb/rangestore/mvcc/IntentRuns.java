@@ -38,6 +38,9 @@ final class IntentRuns {
     /** An estimate of its keys: a key that is written twice counts twice. */
     long weight;
 
+    /** The encoded intent of a single key, if it is known. */
+    byte @Nullable [] intent;
+
     Run(KeySpan span, long weight) {
       this.span = span;
       this.weight = weight;
@@ -50,6 +53,11 @@ final class IntentRuns {
 
   /** {@code bulk}: the key may extend the run of the key before it. */
   void add(Key key, boolean bulk) {
+    add(key, bulk, null);
+  }
+
+  /** Also keeps the key's intent, for as long as the key is listed by itself. */
+  void add(Key key, boolean bulk, byte @Nullable [] intent) {
     Run run = recent;
     boolean follows =
         run != null && run.span.start().compareTo(key) <= 0 && key.compareTo(recentLimit) < 0;
@@ -67,6 +75,7 @@ final class IntentRuns {
       run = new Run(KeySpan.of(key), 1);
       byStart.put(key, run);
     }
+    run.intent = run.span.isPoint() ? intent : null;
     recent = run;
     limitSize();
   }
@@ -109,6 +118,12 @@ final class IntentRuns {
       byStart.put(to, run);
     }
     recent = null;
+  }
+
+  /** Null if only the engine can tell. */
+  byte @Nullable [] intentAt(Key key) {
+    Run run = byStart.get(key);
+    return run == null ? null : run.intent;
   }
 
   boolean covers(Key key) {
@@ -189,6 +204,7 @@ final class IntentRuns {
       if (open != null && open.weight + run.weight <= target) {
         open.span = open.span.hull(run.span);
         open.weight += run.weight;
+        open.intent = null;
         each.remove();
       } else {
         open = run;

@@ -204,7 +204,8 @@ public final class MvccReader {
     if (!intents.mayContain(key)) {
       return null;
     }
-    byte[] encoded = engine.get(Family.INTENT, key.bytes());
+    byte[] kept = remembered == null ? null : intents.kept(key);
+    byte[] encoded = kept != null ? kept : engine.get(Family.INTENT, key.bytes());
     return encoded == null ? null : Intent.decode(encoded);
   }
 

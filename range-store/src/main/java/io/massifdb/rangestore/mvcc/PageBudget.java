@@ -24,10 +24,10 @@ public final class PageBudget {
     return checks <= 0 || bytes <= 0;
   }
 
-  /** Pays for the intent that the cursor stands at. */
-  public void spend(IntentCursor cursor) {
+  /** Pays for one intent of that size. */
+  public void spend(long intentBytes) {
     checks -= CHECKS_PER_INTENT;
-    bytes -= cursor.bytes();
+    bytes -= intentBytes;
   }
 
   /** Pays for a refresh of the span's leading part and returns that part; null when spent. */

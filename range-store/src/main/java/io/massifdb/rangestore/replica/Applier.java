@@ -47,6 +47,7 @@ final class Applier implements RangeStateMachine {
   private volatile MergeState mergeInEngine = new MergeState.None();
   private final AtomicInteger installations = new AtomicInteger();
   private final StatePin pin = new StatePin();
+  private boolean lastCommandDue;
 
   /** The replica above. Called outside of the engine's write; must not block for long. */
   interface Listener {
@@ -270,7 +271,15 @@ final class Applier implements RangeStateMachine {
     if (effects.changesState()) {
       into.put(Family.META, LocalKeys.rangeState(range).bytes(), next.encode());
     }
-    into.put(Family.META, LocalKeys.lastCommand(range).bytes(), next.encodeLastCommand());
+    lastCommandDue = true;
+  }
+
+  @Override
+  public void endBatch(WriteBatch into) {
+    if (lastCommandDue) {
+      lastCommandDue = false;
+      into.put(Family.META, LocalKeys.lastCommand(range).bytes(), state().encodeLastCommand());
+    }
   }
 
   private void applied(Command command, WriteBatch writes) {

@@ -22,21 +22,32 @@ final class IntentEvaluation {
   private IntentEvaluation() {}
 
   static Answer resolve(Turn turn, Request.ResolveIntent resolve) {
-    if (!resolve.span().isPoint()) {
-      turn.attempt.finished(resolve.transaction(), new Fate(resolve.committedAt()));
-    } else if (!hasIntent(turn, resolve)) {
-      return removeReceipt(turn, resolve);
-    }
-    return forEachIntent(
-        turn,
-        resolve.span(),
-        resolve.transaction(),
+    BiConsumer<Key, Intent> resolution =
         (key, intent) ->
             turn.writer.resolve(
                 key,
                 intent,
                 resolve.committedAt(),
-                () -> turn.reader.newestAtOrBelow(key, intent.timestamp())));
+                () -> turn.reader.newestAtOrBelow(key, intent.timestamp()));
+    if (!resolve.span().isPoint()) {
+      turn.attempt.finished(resolve.transaction(), new Fate(resolve.committedAt()));
+      return forEachIntent(turn, resolve.span(), resolve.transaction(), resolution);
+    }
+    Key key = resolve.span().start();
+    if (isPageFull(turn)) {
+      return new Answer.Partial(key);
+    }
+    Intent intent = turn.reader.intent(key);
+    if (intent == null || !intent.isOf(resolve.transaction())) {
+      return removeReceipt(turn, resolve);
+    }
+    turn.page.spend(key.length() + intent.valueBytes());
+    resolution.accept(key, intent);
+    return new Answer.Done();
+  }
+
+  private static boolean isPageFull(Turn turn) {
+    return turn.page.isSpent() || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES;
   }
 
   /** Whether the one key of the request still has the intent. */
@@ -106,10 +117,10 @@ final class IntentEvaluation {
       Turn turn, KeySpan span, TransactionId owner, BiConsumer<Key, Intent> action) {
     try (IntentCursor cursor = turn.reader.intentsIn(span)) {
       while (cursor.advance()) {
-        if (turn.page.isSpent() || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES) {
+        if (isPageFull(turn)) {
           return new Answer.Partial(cursor.key());
         }
-        turn.page.spend(cursor);
+        turn.page.spend(cursor.bytes());
         Intent intent = cursor.intent();
         if (intent.isOf(owner)) {
           action.accept(cursor.key(), intent);

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 public final class SystemClock implements Clock, AutoCloseable {
 
   /** A wait no longer than this ends in time, whatever it costs. */
-  private static final Duration SHORT_WAIT = Duration.ofMillis(100);
+  private static final Duration SHORT_WAIT = Duration.ofMillis(25);
 
   private final ScheduledThreadPoolExecutor timers;
   private final TimedWaits waits;
