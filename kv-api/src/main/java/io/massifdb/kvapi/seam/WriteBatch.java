@@ -2,6 +2,9 @@ package io.massifdb.kvapi.seam;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +71,44 @@ public final class WriteBatch {
     System.arraycopy(other.buffer, HEADER_BYTES, buffer, size, length);
     size += length;
     count += other.count;
+  }
+
+  /**
+   * The same effect with fewer operations: of those on one intent or unversioned key, only the
+   * last. Versions are left alone, since each has a key of its own.
+   */
+  public WriteBatch withoutOverwritten() {
+    int[] starts = new int[count + 1];
+    BitSet overwritten = new BitSet();
+    Map<ByteBuffer, Integer> last = HashMap.newHashMap(count);
+    int[] position = {HEADER_BYTES};
+    for (int i = 0; i < count; i++) {
+      starts[i] = position[0];
+      int tag = buffer[position[0]++] & 0xFF;
+      int family = readVarint(position);
+      skipBytes(position);
+      if (tag != DELETE_RANGE && (family == Family.INTENT.id() || family == Family.META.id())) {
+        ByteBuffer familyAndKey =
+            ByteBuffer.wrap(buffer, starts[i] + 1, position[0] - starts[i] - 1);
+        Integer earlier = last.put(familyAndKey, i);
+        if (earlier != null) {
+          overwritten.set(earlier);
+        }
+      }
+      if (tag != DELETE) {
+        skipBytes(position);
+      }
+    }
+    starts[count] = size;
+    WriteBatch kept = new WriteBatch();
+    kept.ensure(size);
+    for (int i = overwritten.nextClearBit(0); i < count; i = overwritten.nextClearBit(i + 1)) {
+      int length = starts[i + 1] - starts[i];
+      System.arraycopy(buffer, starts[i], kept.buffer, kept.size, length);
+      kept.size += length;
+      kept.count++;
+    }
+    return kept;
   }
 
   public boolean isEmpty() {

@@ -27,6 +27,11 @@ final class Applier {
   /** What a run of entries came to. */
   record Applied(AppliedState state, List<Result> results, Optional<RangeDescriptor> descriptor) {}
 
+  /**
+   * In a run of so many commands, intents and records come and go, and the engine can skip them.
+   */
+  private static final int THINNED_COMMANDS_MIN = 4;
+
   private final RangeId range;
   private final Engine engine;
   private final RangeStateMachine machine;
@@ -139,9 +144,8 @@ final class Applier {
   }
 
   private void write() {
-    machine.endBatch(batch);
     state.write(range, batch);
-    engine.write(batch);
+    engine.write(afterWrite.size() < THINNED_COMMANDS_MIN ? batch : batch.withoutOverwritten());
     batch = new WriteBatch();
     List<Runnable> actions = List.copyOf(afterWrite);
     afterWrite.clear();

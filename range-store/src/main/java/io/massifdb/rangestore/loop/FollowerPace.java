@@ -4,19 +4,23 @@ import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
  * Decides for all groups of a store when appends are batched, and which nodes get theirs at once.
  * The groups must agree, because they share frames and syncs. If a fast node falls behind, commits
- * wait for one period, and then another has overtaken it. Confined to the loop's thread.
+ * wait for two periods at most, and then another has overtaken it. Confined to the loop's thread.
  */
 final class FollowerPace {
   private static final Duration PERIOD = Duration.ofMillis(8);
 
   /** In one of so many periods nothing is held, so that the nodes race on equal terms. */
-  private static final int RACE_EVERY = 32;
+  private static final int RACE_EVERY = 64;
+
+  /** Proposals that are more periods apart are no load. */
+  private static final int GAP_MAX = 2;
 
   private final RaftLoop loop;
   private final Set<HeldAppends> due = new LinkedHashSet<>();
@@ -32,21 +36,17 @@ final class FollowerPace {
     this.loop = loop;
   }
 
-  /** A group proposes a command. The store is under load if the last period had one too. */
+  /** A group proposes a command. The store is under load if another came shortly before. */
   void noteProposal() {
     long present = Math.floorDiv(loop.nowNanos(), PERIOD.toNanos());
     if (present != period) {
-      batching = present == period + 1 && present % RACE_EVERY != 0;
+      batching = present - period <= GAP_MAX && present % RACE_EVERY != 0;
       period = present;
     }
   }
 
   boolean isBatching() {
     return batching;
-  }
-
-  long period() {
-    return period;
   }
 
   boolean isFaster(NodeId node, NodeId than) {
@@ -58,16 +58,16 @@ final class FollowerPace {
     ranks.put(node, ++highestRank);
   }
 
-  /** Has the entries sent within one period. */
   void atEndOfPeriod(HeldAppends appends) {
     if (due.isEmpty()) {
-      var _ = loop.seams().clock().schedule(PERIOD, () -> loop.post(this::sendDue));
+      var _ = loop.seams().clock().schedule(PERIOD, () -> loop.post(this::endPeriod));
     }
     due.add(appends);
   }
 
-  private void sendDue() {
-    due.forEach(HeldAppends::sendEntries);
+  private void endPeriod() {
+    List<HeldAppends> ended = List.copyOf(due);
     due.clear();
+    ended.forEach(HeldAppends::periodEnded);
   }
 }

@@ -520,6 +520,7 @@ final class Group {
       }
     }
     boolean stalled = peer != RaftNode.NONE && loop.links().to(target).isStalled();
+    appends.sendAll();
     handOver.begin(stalled ? RaftNode.NONE : peer, outcome);
     loop.dirty(this);
   }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  *       replace it, or for the next tick.
  *   <li>Under load, a follower that the quorum can spare gets the entries of a period in one
  *       append, and so syncs once for all.
- *   <li>Under load, the other followers hear of commits once in a period, and so apply in batches.
+ *   <li>Under load, the other followers hear of commits once in a tick, and so apply in batches.
  * </ul>
  *
  * <p>Nothing is held for a follower that is being probed: to it an append is a question. Confined
@@ -38,8 +38,12 @@ final class HeldAppends {
   private final MemberAddresses addresses;
   private final Consumer<AppendEntries> sender;
   private final SortedMap<Long, AppendEntries> held = new TreeMap<>();
-  private long period = -1;
-  private long commitOfPeriod;
+
+  /** The commit index at the last tick. */
+  private long toldCommit;
+
+  /** The index that should be committed when the period ends; 0 if no period runs. */
+  private long watched;
 
   HeldAppends(
       RaftNode node, FollowerPace pace, MemberAddresses addresses, Consumer<AppendEntries> sender) {
@@ -60,13 +64,10 @@ final class HeldAppends {
       sender.accept(append);
     } else if (isSpare(append)) {
       held.put(append.to(), append);
-      pace.atEndOfPeriod(this);
+      watch();
     } else {
-      if (period != pace.period()) {
-        period = pace.period();
-        commitOfPeriod = append.commit();
-      }
-      sender.accept(with(append, append.entries(), Math.min(append.commit(), commitOfPeriod)));
+
+      sender.accept(with(append, append.entries(), Math.min(append.commit(), toldCommit)));
     }
   }
 
@@ -156,16 +157,26 @@ final class HeldAppends {
     return held.isEmpty();
   }
 
-  void sendEntries() {
-    for (AppendEntries append : List.copyOf(held.values())) {
-      if (!append.entries().isEmpty()) {
-        held.remove(append.to());
-        sender.accept(append);
-      }
+  private void watch() {
+    if (watched == 0) {
+      watched = node.lastIndex();
+      pace.atEndOfPeriod(this);
+    }
+  }
+
+  /** Sends what is held if the faster followers are late. */
+  void periodEnded() {
+    boolean late = node.commitIndex() < watched;
+    watched = 0;
+    if (late) {
+      sendAll();
+    } else if (node.commitIndex() < node.lastIndex() && !held.isEmpty()) {
+      watch();
     }
   }
 
   void sendAll() {
+    toldCommit = node.commitIndex();
     List<AppendEntries> due = List.copyOf(held.values());
     held.clear();
     due.forEach(sender);

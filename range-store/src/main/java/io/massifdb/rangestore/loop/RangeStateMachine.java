@@ -26,9 +26,6 @@ public interface RangeStateMachine {
    */
   Application apply(long index, long term, byte[] command, WriteBatch into);
 
-  /** Adds what is written once for all commands of an engine batch. */
-  default void endBatch(WriteBatch into) {}
-
   /** True when the command's application reads the engine: earlier batches are written first. */
   default boolean needsEarlierWrites(byte[] command) {
     return false;

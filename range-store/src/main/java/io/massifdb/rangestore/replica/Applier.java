@@ -47,7 +47,6 @@ final class Applier implements RangeStateMachine {
   private volatile MergeState mergeInEngine = new MergeState.None();
   private final AtomicInteger installations = new AtomicInteger();
   private final StatePin pin = new StatePin();
-  private boolean lastCommandDue;
 
   /** The replica above. Called outside of the engine's write; must not block for long. */
   interface Listener {
@@ -271,15 +270,7 @@ final class Applier implements RangeStateMachine {
     if (effects.changesState()) {
       into.put(Family.META, LocalKeys.rangeState(range).bytes(), next.encode());
     }
-    lastCommandDue = true;
-  }
-
-  @Override
-  public void endBatch(WriteBatch into) {
-    if (lastCommandDue) {
-      lastCommandDue = false;
-      into.put(Family.META, LocalKeys.lastCommand(range).bytes(), state().encodeLastCommand());
-    }
+    into.put(Family.META, LocalKeys.lastCommand(range).bytes(), next.encodeLastCommand());
   }
 
   private void applied(Command command, WriteBatch writes) {

@@ -93,7 +93,6 @@ final class SynchronousGroup implements ReplicaGroup {
       WriteBatch into = new WriteBatch();
       Application application = machine().apply(++index, entryTerm, command, into);
       if (application.accepted()) {
-        machine().endBatch(into);
         engine.write(into);
         applied.add(command);
         application.afterWrite().run();

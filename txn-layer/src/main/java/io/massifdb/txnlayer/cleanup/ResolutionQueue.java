@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * is left to whoever meets its intents, and to garbage collection. Thread-safe.
  */
 public final class ResolutionQueue {
-  private static final Duration GATHERING = Duration.ofMillis(10);
+  private static final Duration GATHERING = Duration.ofMillis(20);
   private static final Duration BUDGET = Duration.ofSeconds(10);
 
   private final RangeSender sender;
