@@ -122,8 +122,8 @@ public final class Demo implements Callable<Integer> {
   }
 
   /**
-   * Generated queries for the planner, then reads, updates, transfers and batches, each for some
-   * seconds.
+   * Generated queries for the planner, then reads, updates, commits in one range and in several,
+   * and batches, each for some seconds.
    */
   private int exercise(String url) {
     Fuzz.run(
@@ -137,7 +137,7 @@ public final class Demo implements Callable<Integer> {
             "--url",
             url,
             "--loads",
-            "read,update,bank,batch",
+            "read,update,teller,teller-split,batch",
             "--connections",
             "8",
             "--rows",

@@ -8,6 +8,7 @@ import io.massifdb.benchmarks.load.KeyValueLoad;
 import io.massifdb.benchmarks.load.Load;
 import io.massifdb.benchmarks.load.QueryLoad;
 import io.massifdb.benchmarks.load.RangeLoad;
+import io.massifdb.benchmarks.load.RestoreLoad;
 import io.massifdb.benchmarks.load.TpccLoad;
 import io.massifdb.benchmarks.tpcc.Scale;
 import java.util.List;
@@ -41,26 +42,37 @@ record Case(String name, String label, Stage stage, double aim, Subject subject)
     int rows = 100_000 / shrink;
     int grouped = 1_000_000 / shrink;
     int joined = 600_000 / shrink;
-    int branches = Math.max(1, 4 / shrink);
+    int branches = Math.max(1, 10 / shrink);
     Stage stage = Stage.TRANSACTIONS;
     return List.of(
-        of("read", "read by key", stage, 0.6, new KeyValueLoad(false, rows)),
-        of("index", "read by secondary index", stage, 0.5, new IndexLoad(rows)),
+        of("read", "read by key", stage, 0.4, new KeyValueLoad(false, rows)),
+        of("index", "read by secondary index", stage, 0.35, new IndexLoad(rows)),
         of("scan", "scan of 100 rows", stage, 1, new RangeLoad(rows)),
-        of("update", "update by key", stage, 1.1, new KeyValueLoad(true, rows)),
+        of("update", "update by key", stage, 0.8, new KeyValueLoad(true, rows)),
         of(
             "bank",
             "bank transfer, both serializable",
             stage,
-            1.1,
+            0.7,
             new BankLoad(10_000 / shrink, true)),
         of(
             "tpcc",
             "TPC-C new orders, " + warehouses + (warehouses == 1 ? " warehouse" : " warehouses"),
             stage,
-            0.7,
+            0.45,
             new TpccLoad(Scale.of(warehouses, shrink))),
-        new Case("pgbench", "pgbench, scale " + branches, stage, NO_AIM, new Pgbench(branches)),
+        new Case(
+            "pgbench",
+            "pgbench, scale " + branches,
+            stage,
+            0.65,
+            new Pgbench(branches, "public", false)),
+        new Case(
+            "pgbench-split",
+            "pgbench, scale " + branches + ", each table in its own range",
+            stage,
+            NO_AIM,
+            new Pgbench(branches, "pgbench_split", true)),
         sysbench("oltp_point_select", rows),
         sysbench("oltp_read_write", rows),
         of(
@@ -80,12 +92,36 @@ record Case(String name, String label, Stage stage, double aim, Subject subject)
             "rows in JDBC batches of 128 INSERTs",
             Stage.WRITES,
             0.7,
-            new BatchLoad(BatchLoad.Form.JDBC_BATCH)));
+            new BatchLoad(BatchLoad.Form.JDBC_BATCH)),
+        of(
+            "copy",
+            "rows by COPY into an existing table",
+            Stage.DEFINITIONS,
+            0.5,
+            new RestoreLoad(RestoreLoad.Step.COPY, 2 * rows)),
+        of(
+            "create-index",
+            "rows in CREATE INDEX",
+            Stage.DEFINITIONS,
+            0.5,
+            new RestoreLoad(RestoreLoad.Step.INDEX, 2 * rows)),
+        of(
+            "schema",
+            "tables of a schema of " + 300 / shrink,
+            Stage.DEFINITIONS,
+            0.33,
+            new RestoreLoad(RestoreLoad.Step.SCHEMA, 300 / shrink)));
   }
 
   /** Those that run only when they are named. */
   static List<Case> further() {
     return List.of(
+        new Case(
+            "pgbench-100",
+            "pgbench, scale 100",
+            Stage.TRANSACTIONS,
+            NO_AIM,
+            new Pgbench(100, "pgbench_100", false)),
         of(
             "contention",
             "bank transfer on 10 accounts",

@@ -66,8 +66,9 @@ public final class CompareCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "LOAD",
       description =
-          "of read, index, scan, update, bank, tpcc, pgbench, oltp_point_select, oltp_read_write,"
-              + " group, join, jdbc-batch (default these), contention, batch, ddl")
+          "of read, index, scan, update, bank, tpcc, pgbench, pgbench-split, oltp_point_select,"
+              + " oltp_read_write, group, join, jdbc-batch, copy, create-index, schema (default"
+              + " these), pgbench-100, contention, batch, ddl")
   private List<String> loads = new ArrayList<>();
 
   @Option(

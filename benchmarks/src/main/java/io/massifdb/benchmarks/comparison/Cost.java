@@ -8,6 +8,7 @@ enum Cost {
   ALLOCATED("allocated kB", "massif_allocated_bytes_total", 1000),
   WAKE_UPS("wake-ups", null, 1),
   RANGE_REQUESTS("range requests", "massif_range_requests_total", 1),
+  COMMANDS("Raft commands", "massif_raft_proposals_total{outcome=\"applied\"}", 1),
   CALLS("node calls", "massif_node_calls_total", 1),
   MESSAGES("one-way messages", "massif_node_messages_total", 1),
   DRAWS("oracle draws", "massif_oracle_draws_total", 1);

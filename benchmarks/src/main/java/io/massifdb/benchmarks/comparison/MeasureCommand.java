@@ -6,6 +6,7 @@ import io.massifdb.benchmarks.load.BatchLoad;
 import io.massifdb.benchmarks.load.DefinitionLoad;
 import io.massifdb.benchmarks.load.KeyValueLoad;
 import io.massifdb.benchmarks.load.Load;
+import io.massifdb.benchmarks.load.TellerLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,8 @@ public final class MeasureCommand implements Callable<Integer> {
       names = "--loads",
       split = ",",
       description =
-          "of read, update, bank, bank-serializable, contention, batch, ddl (default all)")
+          "of read, update, bank, bank-serializable, contention, batch, ddl (default these),"
+              + " teller, teller-split")
   private List<String> loads = List.of();
 
   @Option(
@@ -86,7 +88,9 @@ public final class MeasureCommand implements Callable<Integer> {
     }
     report(Figures.HEADER, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING);
     for (Map.Entry<String, Planned> each : known.entrySet()) {
-      if (loads.isEmpty() || loads.contains(each.getKey())) {
+      if (loads.isEmpty()
+          ? !(each.getValue().load() instanceof TellerLoad)
+          : loads.contains(each.getKey())) {
         measure(each.getKey(), each.getValue());
       }
     }
@@ -101,6 +105,8 @@ public final class MeasureCommand implements Callable<Integer> {
     known.put("bank-serializable", new Planned(new BankLoad(ACCOUNTS, true), connections));
     List<Integer> several = connections.stream().filter(it -> it > 1).toList();
     known.put("contention", new Planned(new BankLoad(ACCOUNTS_CONTENDED, false), several));
+    known.put("teller", new Planned(new TellerLoad(rows, false), connections));
+    known.put("teller-split", new Planned(new TellerLoad(rows, true), connections));
     known.put("batch", new Planned(new BatchLoad(BatchLoad.Form.ONE_INSERT), List.of(8)));
     known.put("ddl", new Planned(new DefinitionLoad(), List.of(1)));
     return known;

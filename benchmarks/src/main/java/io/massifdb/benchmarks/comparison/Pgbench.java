@@ -1,8 +1,9 @@
 package io.massifdb.benchmarks.comparison;
 
 import io.massifdb.benchmarks.client.Endpoint;
+import io.massifdb.benchmarks.load.TellerLoad;
+import java.io.IOException;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -16,14 +17,37 @@ final class Pgbench extends Tool {
       Pattern.compile("^progress: .* (?<done>[\\d.]+) tps, .* (?<retries>\\d+) retries");
 
   private final int scale;
+  private final String schema;
+  private final boolean split;
 
-  Pgbench(int scale) {
+  /** With {@code split}, each table of MassifDB gets a range of its own. */
+  Pgbench(int scale, String schema, boolean split) {
+    this.schema = schema;
+    this.split = split;
     this.scale = scale;
   }
 
   @Override
   public String tables() {
-    return "pgbench";
+    return "pgbench in " + schema;
+  }
+
+  @Override
+  public void prepare(Endpoint endpoint) throws IOException, InterruptedException, SQLException {
+    try (Connection connection = endpoint.connect();
+        Statement statement = connection.createStatement()) {
+      if (!isPlain()) {
+        statement.execute("CREATE SCHEMA IF NOT EXISTS " + schema);
+      }
+      super.prepare(endpoint);
+      if (split) {
+        TellerLoad.split(statement, schema + ".pgbench");
+      }
+    }
+  }
+
+  private boolean isPlain() {
+    return schema.equals("public");
   }
 
   @Override
@@ -41,7 +65,7 @@ final class Pgbench extends Tool {
     return PROGRESS;
   }
 
-  private static List<String> command(Address address, String options) {
+  private List<String> command(Address address, String options) {
     List<String> command = new ArrayList<>(List.of(("pgbench " + options).split(" ", -1)));
     Collections.addAll(
         command,
@@ -51,26 +75,16 @@ final class Pgbench extends Tool {
         Integer.toString(address.port()),
         "-U",
         address.user(),
-        address.database());
+        isPlain()
+            ? address.database()
+            : "dbname=" + address.database() + " options=-csearch_path=" + schema);
     return command;
   }
 
   @Override
   public void verify(Endpoint endpoint) throws SQLException {
-    try (Connection connection = endpoint.connect();
-        Statement statement = connection.createStatement();
-        ResultSet sums =
-            statement.executeQuery(
-                """
-                SELECT count(DISTINCT total) FROM (
-                  SELECT sum(abalance) AS total FROM pgbench_accounts
-                  UNION ALL SELECT sum(tbalance) FROM pgbench_tellers
-                  UNION ALL SELECT sum(bbalance) FROM pgbench_branches
-                  UNION ALL SELECT coalesce(sum(delta), 0) FROM pgbench_history) sums
-                """)) {
-      if (!sums.next() || sums.getInt(1) != 1) {
-        throw new SQLException("the sums of accounts, tellers, branches and history differ");
-      }
+    try (Connection connection = endpoint.connect()) {
+      TellerLoad.verify(connection, isPlain() ? "pgbench" : schema + ".pgbench");
     }
   }
 }

@@ -5,6 +5,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ abstract class Tool implements Subject {
   abstract Pattern progress();
 
   @Override
-  public final void prepare(Endpoint endpoint) throws IOException, InterruptedException {
+  public void prepare(Endpoint endpoint) throws IOException, InterruptedException, SQLException {
     for (List<String> command : loadCommands(Address.of(endpoint))) {
       try (Running running = new Running(command, LOAD_PATIENCE)) {
         running.finish();

@@ -27,6 +27,6 @@ public interface Load {
     int run() throws SQLException;
 
     @Override
-    void close() throws SQLException;
+    default void close() throws SQLException {}
   }
 }

@@ -21,8 +21,8 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>An append without entries only tells of a commit index. It waits until the next entries
  *       replace it, or for the next tick.
- *   <li>Under load, a follower that the quorum can spare gets the entries of a period in one
- *       append, and so syncs once for all.
+ *   <li>Under load, a follower that the quorum can spare gets the entries of a tick in one append,
+ *       and so syncs once for all. It gets them earlier if they fail to commit without it.
  *   <li>Under load, the other followers hear of commits once in a tick, and so apply in batches.
  * </ul>
  *

@@ -1,0 +1,147 @@
+package io.massifdb.simulation;
+
+import org.assertj.core.data.Percentage;
+
+/// What the transaction of pgbench costs three nodes, counted in virtual time.
+class CommitCostTest {
+  private static final Duration SYNC = Duration.ofMillis(4);
+
+  private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
+  private final ThreeSessions s = new ThreeSessions(world);
+  private final Map<NodeId, Integer> syncs = new TreeMap<>();
+  private final Random random = new Random(1);
+  private int committed;
+  private boolean stopped;
+
+  /// For each transaction.
+  private record Cost(double requests, double commands, double rounds) {}
+
+  /// In the order of `pgbench -i`. The accounts take over 1 MiB.
+  private void load(boolean split) {
+    s.a.run("CREATE TABLE history (tid int, bid int, aid int, delta int, mtime timestamp)");
+    List<String> tables = List.of("tellers", "accounts", "branches");
+    for (String table : tables) {
+      s.a.run("CREATE TABLE " + table + " (id int NOT NULL, balance int, filler char(1200))");
+    }
+    s.a.run(
+        "INSERT INTO tellers SELECT generate_series(0, 99), 0",
+        "INSERT INTO accounts SELECT generate_series(0, 999), 0, repeat('x', 1200)",
+        "INSERT INTO branches SELECT generate_series(0, 9), 0");
+    for (String table : tables) {
+      s.a.run("ALTER TABLE " + table + " ADD PRIMARY KEY (id)");
+      if (split) {
+        s.a.run("ALTER TABLE " + table + " SPLIT AT VALUES (0)");
+      }
+    }
+    world.sleep(Duration.ofSeconds(15));
+    for (SimulatedMachine machine : world.cluster().machines()) {
+      machine.disk().beforeSync(() -> { syncs.merge(machine.id(), 1, Integer::sum); world.sleep(SYNC); });
+    }
+  }
+
+  private void transact(ThreeSessions.Client client, int branches) {
+    int account = random.nextInt(1_000);
+    client.run(
+        "BEGIN",
+        "UPDATE accounts SET balance = balance + 1 WHERE id = " + account,
+        "SELECT balance FROM accounts WHERE id = " + account,
+        "UPDATE tellers SET balance = balance + 1 WHERE id = " + random.nextInt(100),
+        "UPDATE branches SET balance = balance + 1 WHERE id = " + random.nextInt(branches),
+        "INSERT INTO history VALUES (1, 1, 1, 1, CURRENT_TIMESTAMP)",
+        "END");
+    committed++;
+  }
+
+  private Stream<ReplicaStatus> leasesOfTables(SimulatedMachine machine) {
+    return machine.replicas().stream()
+        .filter(it ->
+            it.leaseholder() && it.descriptor().span().start().compareTo(Keys.TABLES_START) >= 0);
+  }
+
+  private long sum(ToLongFunction<ReplicaStatus> count) {
+    return world.cluster().machines().stream().flatMap(this::leasesOfTables).mapToLong(count).sum();
+  }
+
+  private Cost measure(int clients, int branches) {
+    NodeId home = world.cluster().machines().getFirst().id();
+    for (SimulatedMachine machine : world.cluster().machines()) {
+      machine.replicas().stream()
+          .filter(ReplicaStatus::leaseholder)
+          .forEach(it -> machine.transfer(it.descriptor(), home));
+    }
+    for (int i = 0; i < clients; i++) {
+      ThreeSessions.Client client = s.another(0);
+      world.spawn(
+          "teller",
+          () -> {
+            while (!stopped) {
+              transact(client, branches);
+            }
+          });
+    }
+    await(300);
+    syncs.clear();
+    long requests = sum(ReplicaStatus::batches);
+    long commands = sum(ReplicaStatus::appliedIndex);
+    long nanos = world.nanos();
+    double count = await(1_000);
+    Cost cost =
+        new Cost(
+            (sum(ReplicaStatus::batches) - requests) / count,
+            (sum(ReplicaStatus::appliedIndex) - commands) / count,
+            (world.nanos() - nanos) / count / SYNC.toNanos());
+    stopped = true;
+    System.out.println(cost + " " + syncs);
+    return cost;
+  }
+
+  private int await(int transactions) {
+    int before = committed;
+    while (committed < before + transactions) {
+      world.sleep(Duration.ofMillis(1));
+    }
+    return committed - before;
+  }
+
+  /// Transactions under way at the ends of the count make up to a hundredth of it.
+  private static Percentage edges() {
+    return Percentage.withPercentage(1);
+  }
+
+  @Test
+  void inOneRangeItIsOneCommand() {
+    s.play(() -> {
+      load(false);
+      Cost cost = measure(1, 10);
+      assertThat(cost.requests).isBetween(1.0, 5.0);
+      assertThat(cost.commands).isCloseTo(1, edges());
+      assertThat(Collections.min(syncs.values()))
+          .as("syncs of the spare follower")
+          .isLessThan(Collections.max(syncs.values()) * 2 / 3);
+    });
+  }
+
+  @Test
+  void inFourRangesTheCleanUpCostsNoCommand() {
+    s.play(() -> {
+      load(true);
+      assertThat(measure(8, 10).commands).isCloseTo(4, edges());
+    });
+  }
+
+  @Test
+  void theClientIsAnsweredAfterOneRound() {
+    s.play(() -> {
+      load(true);
+      assertThat(measure(1, 10).rounds).isBetween(1.0, 1.9);
+    });
+  }
+
+  @Test
+  void aRowThatAllWantPassesOnAfterOneRound() {
+    s.play(() -> {
+      load(true);
+      assertThat(measure(8, 1).rounds).isBetween(1.0, 1.9);
+    });
+  }
+}
