@@ -76,6 +76,10 @@ public enum FormatFeature {
   PENDING_DETACH(11),
   /// Tables of any size share ranges, which older nodes would split again.
   LARGE_RANGES(11),
+
+  /// A row that moves away from its key leaves a deletion under a reserved index id.
+  MOVE_TRACES(11),
+
   /// A gateway announces its commits to the leaseholders, whose writers leave receipts.
   ANNOUNCED_COMMITS(11);
 

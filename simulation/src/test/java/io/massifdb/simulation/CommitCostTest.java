@@ -1,6 +1,21 @@
 package io.massifdb.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.server.node.NodeSettings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Test;
 
 /// What the transaction of pgbench costs three nodes, counted in virtual time.
 class CommitCostTest {
@@ -35,7 +50,12 @@ class CommitCostTest {
     }
     world.sleep(Duration.ofSeconds(15));
     for (SimulatedMachine machine : world.cluster().machines()) {
-      machine.disk().beforeSync(() -> { syncs.merge(machine.id(), 1, Integer::sum); world.sleep(SYNC); });
+      machine
+          .disk()
+          .beforeSync(() -> {
+            syncs.merge(machine.id(), 1, Integer::sum);
+            world.sleep(SYNC);
+          });
     }
   }
 
@@ -55,7 +75,7 @@ class CommitCostTest {
   private Stream<ReplicaStatus> leasesOfTables(SimulatedMachine machine) {
     return machine.replicas().stream()
         .filter(it ->
-            it.leaseholder() && it.descriptor().span().start().compareTo(Keys.TABLES_START) >= 0);
+            it.isLeaseholder() && it.descriptor().span().start().compareTo(Keys.TABLES_START) >= 0);
   }
 
   private long sum(ToLongFunction<ReplicaStatus> count) {
@@ -66,7 +86,7 @@ class CommitCostTest {
     NodeId home = world.cluster().machines().getFirst().id();
     for (SimulatedMachine machine : world.cluster().machines()) {
       machine.replicas().stream()
-          .filter(ReplicaStatus::leaseholder)
+          .filter(ReplicaStatus::isLeaseholder)
           .forEach(it -> machine.transfer(it.descriptor(), home));
     }
     for (int i = 0; i < clients; i++) {

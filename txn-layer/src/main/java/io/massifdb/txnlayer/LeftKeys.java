@@ -43,7 +43,7 @@ final class LeftKeys {
   }
 
   private void trace(Key key, RowFate fate) {
-    if (fate != RowFate.Gone.DELETED) {
+    if (fate != RowFate.Gone.DELETED && state.hasMoveTraces) {
       state.buffer.put(MoveTraces.of(key), null, null);
     }
   }

@@ -85,7 +85,7 @@ final class RowFollower {
    * A row is gone without a note. Its writer may be an older node, which leaves no trace either.
    */
   void vanished() {
-    if (searched && (!state.hasConditionalLocks || state.mayRestart.getAsBoolean())) {
+    if (searched && (!state.hasMoveTraces || state.mayRestart.getAsBoolean())) {
       throw mover.conflict();
     }
   }

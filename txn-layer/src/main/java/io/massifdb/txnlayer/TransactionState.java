@@ -153,6 +153,9 @@ final class TransactionState {
   /** Whether all nodes know {@link Request.Upkeep.AnnounceCommit}. */
   boolean announcesCommit;
 
+  /** Whether all nodes leave {@link MoveTraces}. */
+  boolean hasMoveTraces;
+
   /** Whether the commit validates the reads that are no guards. */
   boolean validatesPlainReads;
 

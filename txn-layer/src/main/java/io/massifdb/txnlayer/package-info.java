@@ -12,11 +12,12 @@
 ///    intents.
 /// 3. When the timestamp has to move, [Refresher] checks that no read has changed in between.
 /// 4. [Committer] commits in one round where it can; its comment lists the forms.
-/// 5. [Cleanup] turns the intents into versions, after the client has its answer.
+/// 5. [Cleanup] frees the locks and turns the intents into versions, while the client goes on.
 ///
 /// | package | holds |
 /// |---|---|
 /// | `routing` | the cache of ranges, and the sender that follows splits and leases |
+/// | `cleanup` | the announcement of commits, and the resolution of their intents in batches |
 /// | `oracle` | the source of timestamps |
 /// | `deadlock` | the detector of cycles among waiting transactions |
 /// | `ingest` | bulk loads as sorted files |

@@ -141,7 +141,7 @@ final class LocksInTheWay {
 
   private boolean isPresent(MvccReader reader, Key key, Timestamp at) {
     Version announced = announced(reader, key);
-    return announced == null || announced.timestamp().isAfter(at)
+    return (announced == null || announced.timestamp().isAfter(at))
         ? ReadEvaluation.isPresent(reader, key, at)
         : announced.value() != null;
   }
