@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.testkit.SimulatedNetwork;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /// What the transaction of pgbench costs three nodes, counted in virtual time.
 class CommitCostTest {
-  private static final Duration SYNC = Duration.ofMillis(4);
+  /// Over slow links a round of consensus takes this long, and all else less than half of it.
+  private static final Duration ROUND = Duration.ofMillis(10);
 
   private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
   private final ThreeSessions s = new ThreeSessions(world);
@@ -50,12 +52,7 @@ class CommitCostTest {
     }
     world.sleep(Duration.ofSeconds(15));
     for (SimulatedMachine machine : world.cluster().machines()) {
-      machine
-          .disk()
-          .beforeSync(() -> {
-            syncs.merge(machine.id(), 1, Integer::sum);
-            world.sleep(SYNC);
-          });
+      machine.disk().beforeSync(() -> syncs.merge(machine.id(), 1, Integer::sum));
     }
   }
 
@@ -99,20 +96,28 @@ class CommitCostTest {
             }
           });
     }
-    await(300);
+    await(100);
     syncs.clear();
     long requests = sum(ReplicaStatus::batches);
     long commands = sum(ReplicaStatus::appliedIndex);
     long nanos = world.nanos();
-    double count = await(1_000);
+    double count = await(600);
     Cost cost =
         new Cost(
             (sum(ReplicaStatus::batches) - requests) / count,
             (sum(ReplicaStatus::appliedIndex) - commands) / count,
-            (world.nanos() - nanos) / count / SYNC.toNanos());
+            (world.nanos() - nanos) / count / ROUND.toNanos());
     stopped = true;
     System.out.println(cost + " " + syncs);
     return cost;
+  }
+
+  private double rounds(int clients, int branches) {
+    world
+        .cluster()
+        .network()
+        .setUsual(new SimulatedNetwork.Link(ROUND.dividedBy(2), ROUND.dividedBy(2), 0, 0));
+    return measure(clients, branches).rounds;
   }
 
   private int await(int transactions) {
@@ -153,7 +158,7 @@ class CommitCostTest {
   void theClientIsAnsweredAfterOneRound() {
     s.play(() -> {
       load(true);
-      assertThat(measure(1, 10).rounds).isBetween(1.0, 1.9);
+      assertThat(rounds(1, 10)).isBetween(1.0, 1.5);
     });
   }
 
@@ -161,7 +166,7 @@ class CommitCostTest {
   void aRowThatAllWantPassesOnAfterOneRound() {
     s.play(() -> {
       load(true);
-      assertThat(measure(8, 1).rounds).isBetween(1.0, 1.9);
+      assertThat(rounds(8, 1)).isBetween(1.0, 1.5);
     });
   }
 }

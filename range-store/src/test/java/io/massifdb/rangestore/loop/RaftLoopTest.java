@@ -310,19 +310,22 @@ class RaftLoopTest {
     return cluster.timeline.traceHash();
   }
 
-@Test void commitsUnderLoadDoNotWaitForAFollowerThatHasCrashed() {
-for (int which = 0; which < 2; which++) {
-TestCluster cluster = new TestCluster(4, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
-TestStore leader = cluster.leaseholder(RANGE);
-long healthy = nanosOfPuts(cluster);
-cluster.stores.stream().filter(s -> s != leader).toList().get(which).crash();
-assertThat(nanosOfPuts(cluster)).isLessThan(healthy * 3 / 2);
-}
-}
+  @Test
+  void commitsUnderLoadDoNotWaitForAFollowerThatHasCrashed() {
+    for (int which = 0; which < 2; which++) {
+      TestCluster cluster = new TestCluster(4, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
+      TestStore leader = cluster.leaseholder(RANGE);
+      long healthy = nanosOfPuts(cluster);
+      cluster.stores.stream().filter(s -> s != leader).toList().get(which).crash();
+      assertThat(nanosOfPuts(cluster)).isLessThan(healthy * 3 / 2);
+    }
+  }
 
-private static long nanosOfPuts(TestCluster cluster) {
-long before = cluster.timeline.nowNanos();
-for (int i = 0; i < 200; i++) { cluster.put(RANGE, "k", "v" + i); }
-return cluster.timeline.nowNanos() - before;
-}
+  private static long nanosOfPuts(TestCluster cluster) {
+    long before = cluster.timeline.nowNanos();
+    for (int i = 0; i < 200; i++) {
+      cluster.put(RANGE, "k", "v" + i);
+    }
+    return cluster.timeline.nowNanos() - before;
+  }
 }
