@@ -82,4 +82,13 @@ public final class Keys {
     System.arraycopy(suffix, 0, bytes, prefix.length(), suffix.length);
     return new Key(bytes);
   }
+
+  /**
+   * The id with which all keys of a table start: one byte below 240, else 240 + n and n + 1 bytes.
+   */
+  public static Key tablePrefix(Key key) {
+    int first = key.bytes()[0] & 0xFF;
+    return new Key(
+        Arrays.copyOf(key.bytes(), Math.min(key.length(), first < 240 ? 1 : first - 238)));
+  }
 }

@@ -8,7 +8,6 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -101,11 +100,7 @@ final class SplitDecider {
     if (previous.compareTo(Keys.TABLES_START) < 0) {
       return null;
     }
-    // A table's keys start with its id: one byte below 240, else 240 + n and n + 1 bytes.
-    int first = row.bytes()[0] & 0xFF;
-    int length = Math.min(row.length(), first < 240 ? 1 : 1 + (first - 239));
-    return Arrays.mismatch(previous.bytes(), row.bytes()) < length
-        ? new Key(Arrays.copyOf(row.bytes(), length))
-        : null;
+    Key table = Keys.tablePrefix(row);
+    return previous.compareTo(table) < 0 ? table : null;
   }
 }

@@ -95,6 +95,15 @@ final class LoadMeter {
     }
   }
 
+  void noteBusy(long nowNanos) {
+    lock.lock();
+    try {
+      busyNanos = nowNanos;
+    } finally {
+      lock.unlock();
+    }
+  }
+
   List<KeySpan> sampledCommits() {
     lock.lock();
     try {

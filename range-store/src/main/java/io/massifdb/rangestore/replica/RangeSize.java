@@ -38,12 +38,14 @@ public final class RangeSize {
   private final Replica replica;
   private final Applier applier;
   private final AppendSplit appendSplit;
+  private final BulkSplit bulkSplit;
   private volatile CompletableFuture<?> correction = CompletableFuture.completedFuture(true);
 
   RangeSize(Replica replica, Applier applier) {
     this.replica = replica;
     this.applier = applier;
     appendSplit = new AppendSplit(replica);
+    bulkSplit = new BulkSplit(replica);
   }
 
   /** How a range's exact statistics differ from a recount; null when they do not. For checkers. */
@@ -147,9 +149,15 @@ public final class RangeSize {
     }
   }
 
+  /** Sees every batch of a transaction. */
+  void note(BatchRequest batch) {
+    bulkSplit.note(batch);
+  }
+
   /** Splits the range ahead of a load, or delays its batch. The batch holds no latch yet. */
   void makeRoom(BatchRequest batch, Deadline deadline) throws InterruptedException {
     appendSplit.before(batch, deadline);
+    bulkSplit.before(batch, deadline);
     applyBackpressure(batch, deadline);
   }
 

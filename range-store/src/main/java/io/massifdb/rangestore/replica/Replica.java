@@ -162,6 +162,11 @@ public final class Replica {
     return load.wasBusy(services.clock().monotonicNanos());
   }
 
+  /** As if the range were busy now. */
+  void putMergesOff() {
+    load.noteBusy(services.clock().monotonicNanos());
+  }
+
   /** From the first to the last key of some recent commits. */
   public List<KeySpan> sampledCommits() {
     return load.sampledCommits();
@@ -253,6 +258,7 @@ public final class Replica {
         origins.note(header.gateway());
         load.note(batch.requests(), batch.isReadOnly());
         load.noteGateway(header.gateway(), batch.requests());
+        size.note(batch);
         if (header.isBeginning()) {
           return begin(batch, header, deadline);
         }
