@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// @param predicateSql the WHERE of a partial index as SQL text
 /// @param conditionColumnId the hidden generated column that holds the predicate's truth; 0 for
 ///   none
-/// @param primaryKey whether it is the table's PRIMARY KEY. The storage key is another one when the
-///   constraint was added to a table that had been created without
+/// @param primaryKey whether it is the table's PRIMARY KEY. That may be a secondary index of a
+///   table whose rows lie under a hidden number
 /// @param timing when its key is checked. The index of a deferrable key is not `unique`
 /// @param method null for an ordered index
 /// @param nullsNotDistinct UNIQUE NULLS NOT DISTINCT

@@ -283,6 +283,12 @@ public record TableDescriptor(
         && column(primary.columns().getFirst().columnId()).hidden();
   }
 
+  /// What plans and messages call an index. That of the hidden key has only a placeholder for a
+  /// name.
+  public String shownName(IndexDescriptor index) {
+    return index.id() == primary.id() && hasImplicitKey() ? "row number" : index.name();
+  }
+
   /// The same table under another id, with no rows of its own.
   public TableDescriptor withId(long newId) {
     return edit(copy -> copy.id = newId);
@@ -448,6 +454,22 @@ public record TableDescriptor(
     return hasImplicitKey()
         ? indexes.stream().filter(IndexDescriptor::primaryKey).findFirst()
         : Optional.of(primary);
+  }
+
+  /// The PRIMARY KEY if it is only an index, although the rows could lie under it. They cannot lie
+  /// under a key that two of them may have for a while, or one that CREATE TABLE could not declare.
+  public Optional<IndexDescriptor> convertibleKey() {
+    return primaryKey()
+        .filter(key ->
+            hasImplicitKey()
+                && !isPartitioned()
+                && key.unique()
+                && Set.copyOf(key.columnIds()).size() == key.columns().size()
+                && Each.all(
+                    key.columns(),
+                    it ->
+                        it.equals(IndexColumn.ascending(it.columnId()))
+                            && !column(it.columnId()).hidden()));
   }
 
   /// Whether a key, check or reference has this name.

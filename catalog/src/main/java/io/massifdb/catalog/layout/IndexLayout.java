@@ -152,7 +152,7 @@ public record IndexLayout(
         table.id(),
         table.version(),
         index.id(),
-        index.name(),
+        table.shownName(index),
         primary,
         primary || index.unique(),
         index.state(),

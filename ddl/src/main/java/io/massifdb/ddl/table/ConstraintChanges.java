@@ -97,10 +97,7 @@ final class ConstraintChanges {
                 .formatted(check.name(), table.name())));
   }
 
-  /**
-   * The rows keep the storage key that they have; the constraint is a unique index like any other,
-   * known as the primary key.
-   */
+  /** The key begins as a unique index, which {@link StorageKeys} makes the storage key. */
   private static SchemaChange addPrimaryKey(
       TableDescriptor table, TableConstraint.Unique definition, DdlContext context) {
     requireNoPrimaryKey(table);

@@ -224,6 +224,7 @@ public final class TableAlterations {
           ConstraintChanges.add(table, constraint, notValid, context);
       case AlterAction.DropConstraint drop ->
           withoutBrokenViews(ConstraintChanges.drop(table, drop, context), table, drop, context);
+      case AlterAction.AlterPrimaryKey(var columns) -> StorageKeys.convert(table, columns, context);
       case AlterAction.SetTriggerMode set -> Triggers.setMode(table, set, context);
       case AlterAction.SetRowSecurity set -> Policies.set(table, set, context);
       case AlterAction.SetViewOptions set -> Policies.set(table, set, context);

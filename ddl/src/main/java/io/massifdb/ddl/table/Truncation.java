@@ -75,20 +75,23 @@ public final class Truncation {
    * knows it by its id.
    */
   public static TableDescriptor emptied(TableDescriptor table) {
+    requireMayMove(table);
     int id = table.nextIndexId();
     TableDescriptor emptied = table.withPrimary(table.primary().withId(id++));
     List<IndexDescriptor> indexes = new ArrayList<>();
     for (IndexDescriptor index : table.indexes()) {
-      if (!index.state().isPublic()) {
-        throw new SqlException(
-            SqlState.OBJECT_IN_USE,
-            "cannot move the rows of \""
-                + table.name()
-                + "\" while an index of it is being changed");
-      }
+
       indexes.add(index.withId(id++));
     }
     return emptied.withIndexes(indexes).withVersion(table.version() + 1);
+  }
+
+  static void requireMayMove(TableDescriptor table) {
+    if (!mayMove(table)) {
+      throw new SqlException(
+          SqlState.OBJECT_IN_USE,
+          "cannot move the rows of \"" + table.name() + "\" while an index of it is being changed");
+    }
   }
 
   /** Whether the rows may move to another primary index: no job is changing an index. */

@@ -51,12 +51,18 @@ public final class DuplicateKeys {
   /// For rows that collide in a unique index which is being built.
   public static SqlException ofNewIndex(
       TableLayout table, IndexLayout index, Key key, EvaluationContext context) {
-    String detail = error(table, index, key, context).detail();
+    return ofNewIndex(index, error(table, index, key, context));
+  }
+
+  /// The same from the error of an insertion into that index.
+  public static SqlException ofNewIndex(IndexLayout index, SqlException inserting) {
+    String detail = inserting.detail();
     return new SqlException(
-        SqlState.UNIQUE_VIOLATION,
-        "could not create unique index \"" + index.name() + "\"",
-        detail == null ? null : detail.replace("already exists", "is duplicated"),
-        null);
+            SqlState.UNIQUE_VIOLATION,
+            "could not create unique index \"" + index.name() + "\"",
+            detail == null ? null : detail.replace("already exists", "is duplicated"),
+            null)
+        .withSubject(inserting.subject());
   }
 
   static SqlException error(

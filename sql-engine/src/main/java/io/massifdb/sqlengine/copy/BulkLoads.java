@@ -11,6 +11,7 @@ import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.bulk.PrivateSpans;
+import io.massifdb.execution.bulk.RowMove;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.KeySpans;
@@ -24,6 +25,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
 public final class BulkLoads implements PrivateSpans {
@@ -93,6 +95,33 @@ public final class BulkLoads implements PrivateSpans {
       }
       return large;
     }
+  }
+
+  /**
+   * Fills the primary index that the running statement has given a table. Returns the number of
+   * rows.
+   */
+  public long moveRows(
+      TableDescriptor old,
+      TableDescriptor table,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
+    transaction.open().beginStatement();
+    long rows =
+        new RowMove(
+                TableLayout.of(old, schema),
+                TableLayout.of(table.withIndexes(List.of()), schema),
+                new IndexProgress(session.progress(), table, table.primary()))
+            .run(
+                new TransactionAccess(transaction.open(), false, true, null),
+                this,
+                services(memory, evaluation));
+    if (rows > 0) {
+      // A later load of this transaction must not take the table for empty.
+      transaction.schema().noteUse(Set.of(table.id()));
+    }
+    return rows;
   }
 
   private BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {

@@ -227,7 +227,8 @@ final class DdlLocks {
             && old.installations().equals(now.installations()));
   }
 
-  /// For TRUNCATE, which locks before its triggers fire and its change is known.
+  /// For tables that get new indexes for their rows later in the statement, as those of TRUNCATE do
+  /// after its triggers.
   DdlLocks emptying(List<TableDescriptor> tables) {
     tables.forEach(it -> {
       add(it.id(), LockMode.ACCESS_EXCLUSIVE);

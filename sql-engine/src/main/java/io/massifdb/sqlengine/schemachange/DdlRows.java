@@ -10,14 +10,18 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
+import io.massifdb.sqlengine.replication.record.DdlJournal;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.Access;
@@ -37,6 +41,7 @@ final class DdlRows {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final DdlContexts contexts;
+  private final DdlJournal journal;
 
   private final InternalExecutor ownStatements;
 
@@ -44,7 +49,9 @@ final class DdlRows {
       SqlServices services,
       SessionTransaction transaction,
       PlanExecutor executor,
-      DdlContexts contexts) {
+      DdlContexts contexts,
+      DdlJournal journal) {
+    this.journal = journal;
     this.services = services;
     this.transaction = transaction;
     this.executor = executor;
@@ -55,31 +62,62 @@ final class DdlRows {
   /**
    * Makes the stored rows fit a change that the transaction has just written to its catalog.
    *
-   * @param own the tables that no other transaction uses until the commit
-   * @param knownEmpty those of them that have no rows
+   * @param moving see {@link #moving}
    * @param concurrent whether writers go on, who cannot break what it checks
    */
   void adapt(
       Statement statement,
       SchemaChange change,
       CatalogSnapshot before,
-      Set<Long> own,
-      Set<Long> knownEmpty,
+      IndexBuilds builds,
+      List<TableDescriptor> moving,
       boolean concurrent) {
-    change
-        .rewrites()
-        .forEach(it ->
-            new RowRewrite(executor, it)
-                .run(
-                    rewriter(it.old().id(), /* movesKeys= */ true, statement, before),
-                    before,
-                    transaction.catalog()));
-    Set<Long> updated = backfillColumns(change, statement, before);
+    Set<Long> updated = new TreeSet<>();
+    journal.adapting(
+        change,
+        before,
+        () -> {
+          for (SchemaChange.Rewrite rewrite : change.rewrites()) {
+            RunAs role = rewriter(rewrite.old().id(), /* movesKeys= */ true, statement, before);
+            new RowRewrite(executor, rewrite).run(role, before, transaction.catalog());
+          }
+          updated.addAll(backfillColumns(change, statement, before));
+        });
+    Set<Long> unfilled = new TreeSet<>(builds.inside());
+    unfilled.removeAll(builds.empty());
+    // Before any check, which might read the index of the key.
+    for (TableDescriptor table : moving) {
+      moveUnderPrimaryKey(table.id());
+      unfilled.remove(table.id());
+    }
     change.newIndexes().stream()
-        .filter(index -> own.contains(index.tableId()))
-        .filter(index -> !knownEmpty.contains(index.tableId()))
+        .filter(index -> unfilled.contains(index.tableId()))
         .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
     change.checks().forEach(it -> check(it, concurrent || isKeptByWriters(statement, it, before)));
+  }
+
+  /** The tables whose rows the statement moves from a hidden number to their primary key. */
+  List<TableDescriptor> moving(Statement statement, SchemaChange change, CatalogSnapshot before) {
+    return statement instanceof Statement.Alter
+        ? Each.filter(
+            StorageKeys.candidates(change, before),
+            it -> journal.canRecordMove(it, change.catalog()))
+        : List.of();
+  }
+
+  private void moveUnderPrimaryKey(long tableId) {
+    CatalogSnapshot before = transaction.catalog();
+    TableDescriptor old = before.table(tableId).orElseThrow();
+    SchemaChange moved = SchemaChange.of(before.with(StorageKeys.underPrimaryKey(old)));
+    CatalogSnapshot after = IndexIds.madeUnique(before, moved, services.catalog()::newId).catalog();
+    executor.triggers().requireIdle("ALTER TABLE", before, after);
+    transaction.change(after, List.of());
+    journal.moved(tableId, before);
+    TableDescriptor table = after.table(tableId).orElseThrow();
+    if (executor.bulk().moveRows(old, table, executor.memoryBudget(), ownStatements.evaluation())
+        > 0) {
+      table.indexes().forEach(it -> fillInside(new SchemaChange.NewIndex(tableId, it.id()), true));
+    }
   }
 
   /** Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran. */

@@ -81,8 +81,8 @@ public final class DdlRunner {
     this.contexts = contexts;
     this.dispatcher = new DdlDispatcher(transaction, executor, services);
 
-    this.rows = new DdlRows(services, transaction, executor, contexts);
     this.journal = new DdlJournal(transaction, executor, services.spill(), writer);
+    this.rows = new DdlRows(services, transaction, executor, contexts, journal);
     this.databaseUse =
         new DatabaseUse(services.backends(), services.clock(), session.interruption()::check);
   }
@@ -120,7 +120,7 @@ public final class DdlRunner {
     SchemaChange change = orAfterWaiting(() -> compute(statement, arguments, context), lockNamed);
     if (statement instanceof Statement.Alter alter
         && alter.actions().size() > 1
-        && RowRewrite.hasCompany(change)) {
+        && RowRewrite.mayGetCompany(change)) {
       lockNamed.run();
       // The rows are written anew for each action, all within this transaction.
       for (Statement.AlterAction action : alter.actions()) {
@@ -229,9 +229,11 @@ public final class DdlRunner {
             && (!(statement instanceof Statement.Alter)
                 || services.settings().isActive(FormatFeature.PENDING_DETACH));
     SchemaChange change = ConcurrentChanges.adapted(statement, concurrent, computed, context);
+    List<TableDescriptor> moving = rows.moving(statement, change, before);
     boolean mayRunJobs =
         concurrent
             || (alone
+                && moving.isEmpty()
                 && !(statement instanceof Statement.Reindex)
                 && !PartitionUpkeep.spansTree(before, change.catalog()));
     boolean inJob = concurrent || (mayRunJobs && !ConcurrentChanges.indexesExpressions(change));
@@ -242,6 +244,7 @@ public final class DdlRunner {
     locks(statement, concurrent, context)
         .named()
         .changing(change, fences)
+        .emptying(moving)
         .forJobs(inJob ? change.newIndexes() : List.of())
         .reading()
         .take();
@@ -263,10 +266,7 @@ public final class DdlRunner {
       locks(statement, false, context).reading().take();
     }
     planGeneratedColumns(before, after);
-    journal.adapting(
-        change,
-        before,
-        () -> rows.adapt(statement, change, before, builds.inside(), builds.empty(), concurrent));
+    rows.adapt(statement, change, before, builds, moving, concurrent);
   }
 
   /**

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Writes the rows of a table whose key changes, inside the transaction of the change. */
 record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
   /** What else computes rows would read columns that the rewritten ones no longer have. */
-  static boolean hasCompany(SchemaChange change) {
+  private static boolean hasCompany(SchemaChange change) {
     Set<Long> rewritten =
         change.rewrites().stream().map(it -> it.old().id()).collect(Collectors.toSet());
     // Partitions may differ: one stores its rows under the key, another has an index for it.
@@ -24,6 +24,11 @@ record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
         || change.newValues().stream().anyMatch(it -> rewritten.contains(it.tableId()))
         || change.newDefaults().stream().anyMatch(it -> rewritten.contains(it.tableId()))
         || change.newIndexes().stream().anyMatch(it -> rewritten.contains(it.tableId()));
+  }
+
+  /** Partitions get the new indexes of their parent only after all actions of a statement. */
+  static boolean mayGetCompany(SchemaChange change) {
+    return hasCompany(change) || (!change.rewrites().isEmpty() && !change.newIndexes().isEmpty());
   }
 
   static void requireAlone(SchemaChange change) {
@@ -42,6 +47,11 @@ record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
       String oldName = Names.quoted(old.column(column.id()).name());
       copy.set(column.name(), rewrite.values().getOrDefault(column.id(), oldName));
       table = table.withColumn(column.id(), RowRewrite::keepingValues);
+      if (!rewrite.values().containsKey(column.id())) {
+        // An old value may break a check of its domain that is NOT VALID.
+        table =
+            table.withColumn(column.id(), it -> it.withType(StoredCode.withoutDomain(it.type())));
+      }
     }
     copy.run(role, before, old, after, table);
   }

@@ -250,6 +250,11 @@ final class AlterParser {
   }
 
   private AlterAction alterColumn() throws ParseException {
+    if (in.accept("primary", "key")) {
+      in.expect(USING);
+      in.expect("columns");
+      return new AlterAction.AlterPrimaryKey(statements.columnList());
+    }
     if (in.accept(CONSTRAINT)) {
       SqlIdentifier constraint = in.SimpleIdentifier();
       return new AlterAction.AlterConstraint(constraint, new TableParser(statements).timing());

@@ -42,7 +42,7 @@ final class MassifHotRanges extends ListedTable {
         IndexDescriptor index = KeyNames.mainIndex(span, table, key);
         row.set("database_name", names.database(table))
             .set("table_name", names.name(table))
-            .set("index_name", index.name())
+            .set("index_name", table.shownName(index))
             .set("start_key", names.values(table, index, span.start()))
             .set("end_key", names.values(table, index, span.end()))
             .set(

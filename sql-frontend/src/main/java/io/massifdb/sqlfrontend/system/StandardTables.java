@@ -157,6 +157,7 @@ final class StandardTables {
         new PgTimezones("pg_timezone_names", true),
         new PgTimezones("pg_timezone_abbrevs", false),
         new MassifHistoryHolds(),
+        new MassifStorageKeys(),
         new MassifHotRanges(),
         new MassifZones(),
         new MassifPlacementViolations(),

@@ -551,6 +551,9 @@ public sealed interface Statement {
     /// @param points empty: all of the table
     record Unsplit(List<List<Expr>> points) implements AlterAction {}
 
+    /// ALTER PRIMARY KEY USING COLUMNS, as in CockroachDB.
+    record AlterPrimaryKey(List<SqlIdentifier> columns) implements AlterAction {}
+
     /// An option that has no meaning here: SET (fillfactor = ...), SET STATISTICS and the like.
     record Ignored(String text) implements AlterAction {}
   }

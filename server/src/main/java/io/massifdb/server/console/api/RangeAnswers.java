@@ -107,7 +107,7 @@ public final class RangeAnswers {
         name(range),
         table == null ? null : names.database(table),
         table == null ? null : names.name(table),
-        index == null ? null : index.name(),
+        table == null || index == null ? null : table.shownName(index),
         names.tables(span).stream()
             .map(names::name)
             .sorted(Comparator.comparing(name -> !search.finds(name)))

@@ -104,6 +104,23 @@ public final class DdlJournal {
     }
   }
 
+  /// Whether no stream would take a move of the table's rows to other keys for a change of them.
+  public boolean canRecordMove(TableDescriptor table, CatalogSnapshot catalog) {
+    return PublishedTable.of(table, catalog).isEmpty()
+        || executor.journal().wouldRecord(table.id());
+  }
+
+  /// Tells streams that the rows have other keys than under `before`, and the same values.
+  public void moved(long tableId, CatalogSnapshot before) {
+    SessionJournal journal = executor.journal();
+    if (!PublishedTable.of(before.table(tableId).orElseThrow(), before).isEmpty()
+        && journal.records(tableId)) {
+      journal
+          .nextStep(new TransactionAccess(transaction.open(), false))
+          .write(tableId, journal.rewriteHeading(tableId, before));
+    }
+  }
+
   /// As in PostgreSQL, a partition comes and goes without messages for its rows: subscribers often
   /// keep old partitions longer, or attach the same ones themselves.
   private void warnOfPartitions(CatalogSnapshot before, CatalogSnapshot after) {

@@ -90,12 +90,7 @@ final class RewriteJournal implements AutoCloseable {
   void recordDifferences() {
     CatalogSnapshot catalog = transaction.catalog();
     TableDescriptor table = catalog.table(older.id()).orElseThrow();
-    JournalEntry heading =
-        new JournalEntry(
-            JournalEntry.Kind.REWRITE,
-            List.of(),
-            journal.ownDescriptors(table.id(), catalog),
-            journal.ownDescriptors(table.id(), before));
+    JournalEntry heading = journal.rewriteHeading(table.id(), before);
     JournalStep step = journal.nextStep(data());
     // Without any entry, a stream would compare the table itself.
     step.write(table.id(), heading);

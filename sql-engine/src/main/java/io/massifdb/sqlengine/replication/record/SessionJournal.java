@@ -67,6 +67,11 @@ public final class SessionJournal implements Journal {
     return decided;
   }
 
+  /// Whether it records the table once that is published. Unlike [#records], this decides nothing.
+  boolean wouldRecord(long tableId) {
+    return recorded.getOrDefault(tableId, settings.isActive(FormatFeature.ORDERED_CHANGES));
+  }
+
   private static boolean isPublished(long tableId, CatalogSnapshot catalog) {
     TableDescriptor table = catalog.table(tableId).orElse(null);
     return table != null && !PublishedTable.of(table, catalog).isEmpty();
@@ -81,6 +86,14 @@ public final class SessionJournal implements Journal {
     } finally {
       added.forEach(paused::remove);
     }
+  }
+
+  JournalEntry rewriteHeading(long tableId, CatalogSnapshot before) {
+    return new JournalEntry(
+        JournalEntry.Kind.REWRITE,
+        List.of(),
+        ownDescriptors(tableId, transaction.catalog()),
+        ownDescriptors(tableId, before));
   }
 
   /// See [JournalEntry#descriptors].

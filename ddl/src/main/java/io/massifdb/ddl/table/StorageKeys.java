@@ -1,0 +1,82 @@
+package io.massifdb.ddl.table;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexDefinition;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/// Makes a primary key that is an index the key under which the rows lie (ADR 0103).
+public final class StorageKeys {
+  private StorageKeys() {}
+
+  /// The tables whose key the change builds anyway, so that their rows can move under it instead.
+  public static List<TableDescriptor> candidates(SchemaChange change, CatalogSnapshot before) {
+    return Each.filter(
+        change.catalog().tablesChangedSince(before),
+        table ->
+            table.convertibleKey().filter(key -> builds(change, table, key)).isPresent()
+                && before.table(table.id()).filter(Truncation::mayMove).isPresent());
+  }
+
+  private static boolean builds(SchemaChange change, TableDescriptor table, IndexDescriptor key) {
+    return change.newIndexes().contains(new SchemaChange.NewIndex(table.id(), key.id()))
+        || Each.any(change.rewrites(), it -> it.old().id() == table.id());
+  }
+
+  /// The table without its hidden number. All its indexes are empty, since entries hold the row's
+  /// key.
+  public static TableDescriptor underPrimaryKey(TableDescriptor table) {
+    IndexDescriptor key = table.convertibleKey().orElseThrow();
+    return Truncation.emptied(
+        table
+            .withoutIndex(key.id())
+            .withPrimary(key)
+            .withColumns(Each.filter(table.columns(), it -> !table.primary().uses(it.id()))));
+  }
+
+  /// ALTER PRIMARY KEY declares the key anew, which makes its table one of the [#candidates].
+  static SchemaChange convert(
+      TableDescriptor table, List<SqlIdentifier> columns, DdlContext context) {
+    List<Integer> ids = Each.map(columns, it -> TableAlterations.column(table, it).id());
+    if (table.primaryKey().filter(it -> it.columnIds().equals(ids)).isEmpty()) {
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "ALTER PRIMARY KEY must name the columns of the present primary key of \"%s\""
+                  .formatted(table.name()))
+          .withHint("Use DROP CONSTRAINT and ADD PRIMARY KEY for another key.");
+    }
+    SchemaChange change = SchemaChange.of(context.catalog());
+    for (TableDescriptor leaf : PartitionTree.leaves(context.catalog(), table)) {
+      if (leaf.hasImplicitKey()) {
+        change = change.then(declaredAnew(leaf, context.with(change.catalog())));
+      }
+    }
+    return change;
+  }
+
+  private static SchemaChange declaredAnew(TableDescriptor table, DdlContext context) {
+    context.requireOwner(table);
+    Truncation.requireMayMove(table);
+    IndexDescriptor key =
+        table
+            .convertibleKey()
+            .orElseThrow(() ->
+                new SqlException(
+                        SqlState.FEATURE_NOT_SUPPORTED,
+                        "cannot store the rows of \"%s\" under a primary key"
+                            .formatted(table.name()))
+                    .withDetail(
+                        "The key must be on plain columns in ascending order, and not"
+                            + " deferrable."));
+    return IndexDefinition.add(
+        context, table.withoutIndex(key.id()), key.withId(table.nextIndexId()));
+  }
+}

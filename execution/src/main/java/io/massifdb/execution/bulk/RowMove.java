@@ -1,0 +1,106 @@
+package io.massifdb.execution.bulk;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.plan.Locking;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Copies the stored rows of a table under another key. It evaluates nothing, so no trigger,
+/// policy, default or domain check can change or refuse a row.
+public final class RowMove {
+  private final TableLayout source;
+  private final TableLayout target;
+  private final IndexBuild.Listener listener;
+
+  /// For each column of the target, its place in a row of the source; -1 for a dropped column.
+  private final int[] origins;
+
+  /// A column of the key in which a NULL was found.
+  private @Nullable String withNull;
+
+  /// @param target has no secondary index, and no column that the source lacks
+  public RowMove(TableLayout source, TableLayout target, IndexBuild.Listener listener) {
+    this.source = source;
+    this.target = target;
+    this.listener = listener;
+    this.origins =
+        target.columns().stream()
+            .mapToInt(it -> it.state().isWritten() ? source.ordinal(it.id()) : -1)
+            .toArray();
+  }
+
+  /// Returns the number of rows. As in PostgreSQL, a duplicate is reported rather than a NULL.
+  public long run(DataAccess data, PrivateSpans spans, BulkServices services) {
+    long rows;
+    try (BulkLoad load = new BulkLoad(data, target, spans, services)) {
+      rows = copy(data, load, services.cancelled());
+      listener.loadingBegins(rows);
+      load.finish();
+      listener.loaded(rows);
+    } catch (SqlException e) {
+      throw e.state().equals(SqlState.UNIQUE_VIOLATION)
+          ? DuplicateKeys.ofNewIndex(target.primary(), e)
+          : e;
+    }
+    if (withNull != null) {
+      throw new SqlException(
+              SqlState.NOT_NULL_VIOLATION,
+              "column \"%s\" of relation \"%s\" contains null values"
+                  .formatted(withNull, target.name()))
+          .withSubject(
+              new SqlException.Subject(target.schemaName(), target.name(), withNull, null));
+    }
+    return rows;
+  }
+
+  private long copy(DataAccess data, BulkLoad load, Runnable cancelled) {
+    long rows = 0;
+    try (DataAccess.Chunks chunks =
+        data.scan(KeySpans.of(source.primary().span()), false, null, 0, Locking.NONE)) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        for (KeyValue pair : chunk.pairs()) {
+          Work.checkpoint();
+          @Nullable Object[] row = decode(pair);
+          if (hasKey(row)) {
+            var _ = load.insert(List.of(target.primary().entry(row)));
+          }
+        }
+        rows += chunk.pairs().size();
+        listener.scanned(chunk.pairs().size());
+        cancelled.run();
+      }
+    }
+    return rows;
+  }
+
+  private @Nullable Object[] decode(KeyValue pair) {
+    @Nullable Object[] old = new @Nullable Object[source.columns().size()];
+    source.primary().decode(pair.key().bytes(), requireNonNull(pair.value()), old);
+    @Nullable Object[] row = new @Nullable Object[origins.length];
+    for (int i = 0; i < row.length; i++) {
+      row[i] = origins[i] < 0 ? null : old[origins[i]];
+    }
+    return row;
+  }
+
+  private boolean hasKey(@Nullable Object[] row) {
+    for (int ordinal : target.primary().keyOrdinals()) {
+      if (row[ordinal] == null) {
+        if (withNull == null) {
+          withNull = target.columns().get(ordinal).name();
+        }
+        return false;
+      }
+    }
+    return true;
+  }
+}

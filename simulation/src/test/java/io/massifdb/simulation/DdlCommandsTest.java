@@ -1,0 +1,51 @@
+package io.massifdb.simulation;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How many Raft commands a DDL statement costs. */
+class DdlCommandsTest {
+  private final ThreeSessions sessions = new ThreeSessions();
+
+  @ParameterizedTest
+  @ValueSource(strings = {"READ COMMITTED", "SERIALIZABLE"})
+  void aStatementCommitsInOneCommandBesideThoseOfItsLocks(String level) {
+    sessions.play(() -> {
+      sessions.a.run("SET default_transaction_isolation = '" + level + "'");
+      assertThat(
+              List.of(
+                  commands("CREATE TABLE t%d (id int, v int)"),
+                  commands("CREATE INDEX ON t%d (v)"),
+                  commands("ALTER TABLE t%d ADD PRIMARY KEY (id)"),
+                  commands("ALTER TABLE t%d ADD FOREIGN KEY (v) REFERENCES t")))
+          .containsExactly(3L, 4L, 4L, 4L);
+    });
+  }
+
+  /** The least of several runs, since leases are renewed meanwhile. */
+  private long commands(String pattern) {
+    long least = Long.MAX_VALUE;
+    for (int i = 0; i < 6; i++) {
+      long before = settledCommands();
+      sessions.a.run(pattern.replace("%d", Integer.toString(i)));
+      least = Math.min(least, settledCommands() - before);
+    }
+    return least;
+  }
+
+  private long settledCommands() {
+    sessions.world.sleep(Duration.ofMillis(60));
+    return sessions.world.cluster().machines().stream()
+        .map(it -> requireNonNull(requireNonNull(it.sql()).node()).services().metrics().text())
+        .flatMap(text -> new String(text, StandardCharsets.UTF_8).lines())
+        .filter(line -> line.startsWith("massif_raft_proposals_total"))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+}
