@@ -81,7 +81,10 @@ public enum FormatFeature {
   MOVE_TRACES(11),
 
   /// A gateway announces its commits to the leaseholders, whose writers leave receipts.
-  ANNOUNCED_COMMITS(11);
+  ANNOUNCED_COMMITS(11),
+
+  /// Every session holds a weak lock on its database, by which a COPY knows that it is alone.
+  SESSION_PRESENCE(11);
 
   private final int version;
 

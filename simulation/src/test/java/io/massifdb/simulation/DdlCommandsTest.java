@@ -13,6 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DdlCommandsTest {
   private final ThreeSessions sessions = new ThreeSessions();
 
+  /**
+   * Locks take one command to be entered and one to be released, and a strong one on a table a
+   * third.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"READ COMMITTED", "SERIALIZABLE"})
   void aStatementCommitsInOneCommandBesideThoseOfItsLocks(String level) {

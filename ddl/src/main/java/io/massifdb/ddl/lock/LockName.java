@@ -48,6 +48,11 @@ public record LockName(Kind kind, long scope, long id) {
     return new LockName(Kind.PARTITIONS, 0, tableId);
   }
 
+  /// The sessions of a database. No table has its id, and older nodes know this kind.
+  public static LockName sessions(long databaseId) {
+    return new LockName(Kind.PARTITIONS, 0, databaseId);
+  }
+
   public static LockName definition(long id) {
     return new LockName(Kind.DEFINITION, 0, id);
   }

@@ -3,16 +3,12 @@ package io.massifdb.execution.bulk;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.journal.Journal;
-import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.DuplicateKeys;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Takes the first rows of a table that only this transaction can see, and ingests them. Entries
 /// that come in key order leave at once; the others are sorted and leave in [#finish]. A small load
 /// becomes ordinary writes. Reads go to the transaction and must not touch the table.
-public final class BulkLoad implements DataAccess, AutoCloseable {
-  private final DataAccess transaction;
+public final class BulkLoad extends LoadAccess implements AutoCloseable {
   private final TableLayout table;
   private final PrivateSpans spans;
   private final BulkServices services;
@@ -39,20 +34,10 @@ public final class BulkLoad implements DataAccess, AutoCloseable {
 
   public BulkLoad(
       DataAccess transaction, TableLayout table, PrivateSpans spans, BulkServices services) {
-    this.transaction = transaction;
+    super(transaction);
     this.table = table;
     this.spans = spans;
     this.services = services;
-  }
-
-  @Override
-  public TableUsage usage() {
-    return transaction.usage();
-  }
-
-  @Override
-  public Journal journal() {
-    return transaction.journal();
   }
 
   @Override
@@ -79,13 +64,17 @@ public final class BulkLoad implements DataAccess, AutoCloseable {
     small.add(entry);
     smallBytes += entry.key().length() + valueOf(entry).length;
     if (smallBytes >= services.transactions().ingestBytesMin()) {
-      Timestamp begin = spans.beginIngestion(table.indexes());
-      table.indexes().forEach(index -> indexes.add(new IndexLoad(index, begin)));
-      puts.forEach(this::ingest);
-      inserts.forEach(this::ingest);
-      puts.clear();
-      inserts.clear();
+      beginIngestion();
     }
+  }
+
+  void beginIngestion() {
+    Timestamp begin = spans.beginIngestion(table.indexes());
+    table.indexes().forEach(index -> indexes.add(new IndexLoad(index, begin)));
+    puts.forEach(this::ingest);
+    inserts.forEach(this::ingest);
+    puts.clear();
+    inserts.clear();
   }
 
   private void ingest(KeyValue entry) {
@@ -166,45 +155,5 @@ public final class BulkLoad implements DataAccess, AutoCloseable {
       ascending.close();
       others.close();
     }
-  }
-
-  @Override
-  public void delete(Key key) {
-    throw new AssertionError("a bulk load only inserts");
-  }
-
-  @Override
-  public byte @Nullable [] get(Key key, Locking locking) {
-    return transaction.get(key, locking);
-  }
-
-  @Override
-  public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
-    return transaction.getAll(keys, locking);
-  }
-
-  @Override
-  public List<byte @Nullable []> check(List<Key> keys, Locking locking) {
-    return transaction.check(keys, locking);
-  }
-
-  @Override
-  public List<Boolean> arePresent(List<Key> keys) {
-    return transaction.arePresent(keys);
-  }
-
-  @Override
-  public List<@Nullable Page> firstPages(List<PageRead> reads) {
-    return transaction.firstPages(reads);
-  }
-
-  @Override
-  public Chunks scan(
-      KeySpans scanned,
-      boolean reverse,
-      byte @Nullable [] program,
-      long rowLimit,
-      Locking locking) {
-    return transaction.scan(scanned, reverse, program, rowLimit, locking);
   }
 }

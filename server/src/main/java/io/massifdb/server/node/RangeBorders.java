@@ -58,6 +58,11 @@ final class RangeBorders implements RangeAdministration {
     starts(span).forEach(this::unsplitAt);
   }
 
+  @Override
+  public boolean isSplit(KeySpan span) {
+    return !starts(new KeySpan(span.start().next(), span.end())).isEmpty();
+  }
+
   /** Where ranges start, or once did. */
   private List<Key> starts(KeySpan span) {
     List<Key> starts = new ArrayList<>();

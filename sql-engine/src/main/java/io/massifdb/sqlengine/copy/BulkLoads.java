@@ -1,10 +1,14 @@
 package io.massifdb.sqlengine.copy;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.job.PendingLoads;
+import io.massifdb.ddl.table.Truncation;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
@@ -13,7 +17,9 @@ import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.bulk.PrivateSpans;
 import io.massifdb.execution.bulk.RowMove;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
@@ -26,6 +32,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
 public final class BulkLoads implements PrivateSpans {
@@ -43,9 +50,27 @@ public final class BulkLoads implements PrivateSpans {
 
   /** Whether the INSERT fills a table that is private and empty, and never reads what it wrote. */
   public boolean mayIngest(PhysicalPlan.Insert insert) {
+    return transaction.isPrivateAndUnused(insert.table()) && onlyWrites(insert);
+  }
+
+  /** For a COPY that commits when it ends. Null if its rows can only be ordinary writes. */
+  @Nullable EmptyTableLoad intoExisting(PhysicalPlan.Insert insert) {
+    CatalogSnapshot catalog = transaction.catalog();
+    TableDescriptor table = catalog.table(insert.table().tableId()).orElseThrow();
+    boolean possible =
+        onlyWrites(insert)
+            && PartitionTree.foreignKeys(catalog, table).isEmpty()
+            && !Each.any(table.indexes(), IndexDescriptor::isDeferrableKey)
+            && Truncation.mayMove(table)
+            && PublishedTable.of(table, catalog).isEmpty()
+            && !transaction.open().hasWrites()
+            && services.settings().isActive(FormatFeature.SESSION_PRESENCE);
+    return possible ? new EmptyTableLoad(services, transaction, this, table, insert.table()) : null;
+  }
+
+  private static boolean onlyWrites(PhysicalPlan.Insert insert) {
     long table = insert.table().tableId();
-    return transaction.isPrivateAndUnused(insert.table())
-        && insert.conflict() == null
+    return insert.conflict() == null
         && insert.table().secondaries().stream().noneMatch(IndexLayout::excludes)
         && insert.duties().isEmpty()
         && insert.returning() == null
@@ -124,7 +149,7 @@ public final class BulkLoads implements PrivateSpans {
     return rows;
   }
 
-  private BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
+  BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
     return new BulkServices(
         services.transactions(),
         memory,

@@ -45,7 +45,7 @@ public final class CopyRunner {
   }
 
   /** Begins COPY FROM STDIN: from now on the client sends data. */
-  CopyIn begin(Statement.Copy copy) {
+  CopyIn begin(Statement.Copy copy, boolean ofPortal) {
     transaction.ensure();
     if (transaction.isReadOnly()) {
       throw new SqlException(
@@ -92,7 +92,7 @@ public final class CopyRunner {
     session.progress().beginCopy(table.id(), true);
     CopyIn started =
         new CopyIn(
-            new TableLoad(executor, plan),
+            new TableLoad(executor, plan, !ofPortal && !transaction.inBlock()),
             target,
             options,
             executor.evaluation(List.of()),

@@ -58,7 +58,7 @@ public final class CopySubprotocol {
     copyTimeout = lifecycle.startTimeout();
     try {
       lifecycle.admit(statement.statement());
-      copy = runner.begin(from);
+      copy = runner.begin(from, ofPortal);
     } catch (RuntimeException e) {
       throw failed(attempts.translated(e));
     }

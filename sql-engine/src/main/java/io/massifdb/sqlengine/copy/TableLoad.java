@@ -24,6 +24,7 @@ public final class TableLoad implements AutoCloseable {
   private final BatchInserter inserter;
   private final PlannedStatement statement;
   private final @Nullable ExecutionContext ingesting;
+  private final @Nullable EmptyTableLoad existing;
 
   /** References that the batches left open: a row may refer to one of a later batch. */
   private final ReferenceEvents unchecked;
@@ -34,6 +35,13 @@ public final class TableLoad implements AutoCloseable {
    * @param statement of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
    */
   public TableLoad(PlanExecutor executor, PlannedStatement statement) {
+    this(executor, statement, false);
+  }
+
+  /**
+   * @param commitsAtEnd whether the transaction commits between {@link #finish} and {@link #close}
+   */
+  TableLoad(PlanExecutor executor, PlannedStatement statement, boolean commitsAtEnd) {
     this.statement = statement;
     this.executor = executor;
     this.inserter = new BatchInserter((PhysicalPlan.Mutation) statement.plan());
@@ -42,6 +50,13 @@ public final class TableLoad implements AutoCloseable {
         statement.plan() instanceof PhysicalPlan.Insert insert
                 && executor.mayIngest(insert, statement)
             ? executor.beginInsert(statement)
+            : null;
+    existing =
+        commitsAtEnd
+                && ingesting == null
+                && !statement.writesRowByRow()
+                && statement.plan() instanceof PhysicalPlan.Insert insert
+            ? executor.bulk().intoExisting(insert)
             : null;
   }
 
@@ -56,7 +71,7 @@ public final class TableLoad implements AutoCloseable {
   void add(
       Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
     ExecutionContext context =
-        (ingesting == null ? executor.beginInsert(statement) : ingesting)
+        nextContext()
             .withReferences(new ReferenceEvents(executor.triggers(), unchecked.triggers()));
     try (ReferenceEvents events = context.references()) {
       events.checkAtEnd(inserter.plan().table().tableId());
@@ -73,6 +88,14 @@ public final class TableLoad implements AutoCloseable {
               : isAboutData(e) ? inserter.rejected(batch, e, context) : null;
       throw place == null ? e : locate.apply(e, place);
     }
+  }
+
+  private ExecutionContext nextContext() {
+    if (ingesting != null) {
+      return ingesting;
+    }
+    ExecutionContext context = executor.beginInsert(statement);
+    return existing == null ? context : existing.forBatch(context);
   }
 
   /** Data exceptions and constraint violations. */
@@ -93,6 +116,9 @@ public final class TableLoad implements AutoCloseable {
     if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
       load.finish();
     }
+    if (existing != null) {
+      existing.finish(() -> executor.beginInsert(statement));
+    }
     executor.consequences(unchecked);
     executor.noteChanges(inserter.plan().table().tableId(), rows);
     return rows;
@@ -100,6 +126,9 @@ public final class TableLoad implements AutoCloseable {
 
   @Override
   public void close() {
+    if (existing != null) {
+      existing.close();
+    }
     unchecked.close();
     if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
       load.close();

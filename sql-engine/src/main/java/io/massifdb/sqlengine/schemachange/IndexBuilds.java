@@ -1,15 +1,9 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.TransactionAccess;
-import io.massifdb.kvapi.KeySpans;
-import io.massifdb.planner.plan.Locking;
+import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +33,8 @@ record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
       if (!inJob || transaction.schema().committed().table(table).isEmpty()) {
         builds.inside.add(table);
       } else if (!concurrent && !builds.inside.contains(table)) {
-        int rows = firstRows(before.table(table).orElseThrow(), transaction.open());
+        int rows =
+            TableProbe.count(before.table(table).orElseThrow(), transaction.open(), SMALL_ROWS + 1);
         if (rows == 0) {
           builds.inside.add(table);
           builds.empty.add(table);
@@ -49,25 +44,6 @@ record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
       }
     }
     return builds;
-  }
-
-  /// Reads the table directly, because planning a query takes far longer than the read.
-  private static int firstRows(TableDescriptor table, Transaction transaction) {
-    transaction.beginStatement();
-    int rows = 0;
-    try (DataAccess.Chunks chunks =
-        new TransactionAccess(transaction, false, true, null)
-            .scan(
-                KeySpans.of(TableLayout.of(table, "").primary().span()),
-                false,
-                null,
-                SMALL_ROWS + 1,
-                Locking.NONE)) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
-        rows += chunk.pairs().size();
-      }
-    }
-    return rows;
   }
 
   /// What is left for after the commit.

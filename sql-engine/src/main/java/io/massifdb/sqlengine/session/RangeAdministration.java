@@ -16,6 +16,9 @@ public interface RangeAdministration {
   /** The same for all borders in the span. */
   void unsplitAll(KeySpan span);
 
+  /** Whether a range starts inside the span, or once did. */
+  boolean isSplit(KeySpan span);
+
   /** Where the members that may get replicas stand. Asks them. */
   List<Locality> localities();
 }

@@ -366,5 +366,6 @@ public final class Session implements SessionPort {
       LOG.warn(
           "temporary tables are left over in schema {}", context.searchPath().temporarySchema(), e);
     }
+    transaction.schema().presence().close();
   }
 }

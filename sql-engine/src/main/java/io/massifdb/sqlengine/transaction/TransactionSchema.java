@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionSchema {
   private final CatalogStore catalogStore;
   private final SessionTransaction transaction;
+  private final DatabasePresence presence;
   private @Nullable CatalogLease lease;
 
   /** From the first DDL on. Its base is the lease's snapshot. */
@@ -49,6 +50,17 @@ public final class TransactionSchema {
   TransactionSchema(CatalogStore catalogStore, SessionTransaction transaction) {
     this.catalogStore = catalogStore;
     this.transaction = transaction;
+    this.presence =
+        new DatabasePresence(catalogStore, () -> transaction.locks().client().checkCancelled());
+  }
+
+  public DatabasePresence presence() {
+    return presence;
+  }
+
+  /** See {@link DatabasePresence#excludeOthers}. */
+  public boolean excludeOtherSessions() {
+    return presence.excludeOthers(transaction.locks().usableLease());
   }
 
   CatalogSnapshot catalog() {
@@ -242,6 +254,12 @@ public final class TransactionSchema {
     }
   }
 
+  /** Takes locks without waiting or a look at the catalog. False if one is not free. */
+  public boolean tryToLock(List<LockRequest> locks) {
+    return transaction.locks().owner().lock(locks, transaction.locks().usableLease(), false)
+        == null;
+  }
+
   /** The objects that the running DDL statement has looked up since the last call. */
   public Set<Long> takeRecentReads() {
     return draft().reads().takeRecent();
@@ -263,7 +281,7 @@ public final class TransactionSchema {
   CatalogLease heldLease() {
     CatalogLease held = lease;
     if (held == null) {
-      held = catalogStore.acquire();
+      held = presence.acquire(transaction.locks().client().databaseId());
       lease = held;
       pinIfRepeatable();
     }

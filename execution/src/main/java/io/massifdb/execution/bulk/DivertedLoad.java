@@ -1,0 +1,143 @@
+package io.massifdb.execution.bulk;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.DataAccess;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.plan.Locking;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A load that begins as ordinary writes and can be diverted to spare indexes, which no catalog has
+/// yet. The entries of an index and of its spare differ only in the prefix of their keys.
+public final class DivertedLoad implements AutoCloseable {
+  private final List<IndexLayout> indexes;
+
+  /// What was written before [#divert].
+  private final List<KeyValue> written = new ArrayList<>();
+
+  private final List<Route> routes = new ArrayList<>();
+  private long writtenBytes;
+  private @Nullable BulkLoad load;
+
+  private record Route(KeySpan own, KeySpan spare, boolean unique) {}
+
+  public DivertedLoad(TableLayout table) {
+    this.indexes = table.indexes();
+  }
+
+  public long writtenBytes() {
+    return writtenBytes;
+  }
+
+  /// The access for one batch of rows.
+  public DataAccess over(DataAccess data) {
+    return new LoadAccess(data) {
+      @Override
+      public void put(Key key, byte[] value) {
+        add(new KeyValue(key, value));
+        if (load == null) {
+          data.put(key, value);
+        }
+      }
+
+      @Override
+      public void writeEntry(Key key, byte @Nullable [] value) {
+        add(new KeyValue(key, value));
+        if (load == null) {
+          data.writeEntry(key, value);
+        }
+      }
+
+      @Override
+      public @Nullable Key insert(List<KeyValue> entries) {
+        entries.forEach(DivertedLoad.this::add);
+        return load == null ? data.insert(entries) : null;
+      }
+    };
+  }
+
+  private void add(KeyValue entry) {
+    byte[] value = requireNonNull(entry.value());
+    if (load == null) {
+      written.add(entry);
+      writtenBytes += entry.key().length() + value.length;
+      return;
+    }
+    for (Route route : routes) {
+      if (route.own.contains(entry.key())) {
+        load.put(moved(entry.key(), route.own, route.spare), value);
+        return;
+      }
+    }
+    throw new AssertionError("key " + entry.key() + " is of no index of the loaded table");
+  }
+
+  private static Key moved(Key key, KeySpan from, KeySpan to) {
+    int rest = key.length() - from.start().length();
+    byte[] bytes = Arrays.copyOf(to.start().bytes(), to.start().length() + rest);
+    System.arraycopy(key.bytes(), from.start().length(), bytes, to.start().length(), rest);
+    return new Key(bytes);
+  }
+
+  /// Ingests all entries from now on, and those so far once more.
+  ///
+  /// @param spare the table with other ids for its indexes, in the same order
+  public void divert(TableLayout spare, BulkLoad into) {
+    for (int i = 0; i < indexes.size(); i++) {
+      routes.add(
+          new Route(indexes.get(i).span(), spare.indexes().get(i).span(), indexes.get(i).unique()));
+    }
+    load = into;
+    into.beginIngestion();
+    written.forEach(this::add);
+  }
+
+  /// Returns when the spare indexes are complete.
+  public void finish() {
+    requireNonNull(load).finish();
+  }
+
+  /// Writes the entries of the finished spare indexes to the table's own. Returns a key that is
+  /// taken.
+  public @Nullable Key writeBack(DataAccess data) {
+    Set<Key> present = new HashSet<>(Each.map(written, KeyValue::key));
+    for (Route route : routes) {
+      try (DataAccess.Chunks chunks =
+          data.scan(KeySpans.of(route.spare), false, null, 0, Locking.NONE)) {
+        for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+          Work.checkpoint();
+          List<KeyValue> entries =
+              chunk.pairs().stream()
+                  .map(it -> new KeyValue(moved(it.key(), route.spare, route.own), it.value()))
+                  .filter(it -> !present.contains(it.key()))
+                  .toList();
+          if (!route.unique) {
+            entries.forEach(it -> data.writeEntry(it.key(), it.value()));
+          } else if (data.insert(entries) instanceof Key taken) {
+            return taken;
+          }
+        }
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public void close() {
+    if (load != null) {
+      load.close();
+    }
+  }
+}
