@@ -273,7 +273,7 @@ public final class CatalogStore implements AutoCloseable {
    * @throws StaleCatalogException if the draft conflicts with a commit since its base
    */
   public CatalogCommit write(Transaction transaction, CatalogDraft draft) {
-    NewestValue locked = transaction.getNewest(CatalogKeys.VERSION, LockStrength.EXCLUSIVE);
+    NewestValue locked = lockVersion(transaction);
     CatalogSnapshot newest = catalogAt(locked);
     StaleCatalogException conflict = draft.conflictWith(newest).orElse(null);
     if (conflict != null) {
@@ -295,7 +295,7 @@ public final class CatalogStore implements AutoCloseable {
   public Optional<CatalogCommit> write(
       Transaction transaction, UnaryOperator<CatalogSnapshot> change) {
     requireWritable();
-    NewestValue locked = transaction.getNewest(CatalogKeys.VERSION, LockStrength.EXCLUSIVE);
+    NewestValue locked = lockVersion(transaction);
     CatalogSnapshot newest = catalogAt(locked);
     CatalogSnapshot after = change.apply(newest);
     if (after == newest) {
@@ -305,6 +305,16 @@ public final class CatalogStore implements AutoCloseable {
     CatalogWriter.noteDropped(transaction, newest, after);
     return Optional.of(
         CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of(), formats.get()));
+  }
+
+  /**
+   * The commit cannot lie below this read. From an older snapshot it would be pushed, and with
+   * reads in another range it would then need intents and a record.
+   */
+  private static NewestValue lockVersion(Transaction transaction) {
+    NewestValue locked = transaction.getNewest(CatalogKeys.VERSION, LockStrength.EXCLUSIVE);
+    transaction.catchUp();
+    return locked;
   }
 
   private CatalogSnapshot catalogAt(NewestValue locked) {

@@ -14,6 +14,8 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
+import io.massifdb.execution.bulk.TableProbe;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.sqlengine.authorization.AccessCheck;
@@ -263,8 +265,17 @@ final class DdlRows {
           .withoutValidation(() ->
               ownStatements.ownValue(ownerOf(check.definerId()), ofViolation("1", check)) != null);
     }
-    return transaction.catalog().table(check.tableId()).isPresent()
+    return transaction.catalog().table(check.tableId()).filter(it -> !isMoot(check, it)).isPresent()
         && ownStatements.define(ownerOf(check.definerId()), ofViolation("1", check)) > 0;
+  }
+
+  /**
+   * Spares an empty table the planning of a query. That of a user's CHECK may itself find an error.
+   */
+  private boolean isMoot(SchemaChange.NewCheck check, TableDescriptor table) {
+    return !check.error().state().equals(SqlState.CHECK_VIOLATION)
+        && !table.isPartitioned()
+        && TableProbe.count(table, transaction.open(), 1) == 0;
   }
 
   private String ofViolation(String value, SchemaChange.NewCheck check) {
