@@ -125,7 +125,10 @@ public final class DivertedLoad implements AutoCloseable {
                   .toList();
           if (!route.unique) {
             entries.forEach(it -> data.writeEntry(it.key(), it.value()));
-          } else if (data.insert(entries) instanceof Key taken) {
+            continue;
+          }
+          Key taken = data.insert(entries);
+          if (taken != null) {
             return taken;
           }
         }

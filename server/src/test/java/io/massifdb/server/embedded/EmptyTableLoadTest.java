@@ -6,9 +6,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.store.CatalogStore;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -156,5 +165,26 @@ class EmptyTableLoadTest {
     }
     assertThatThrownBy(copy::endCopy).hasMessageContaining("Key (id)=(7919) already exists");
     assertHolds(1, false);
+  }
+
+  @Test
+  void aNewSessionWaitsForTheExchange() throws Exception {
+    loader.close();
+    CatalogStore store = CLUSTER.running().nodes().getFirst().node().services().catalog();
+    LockName sessions = LockName.sessions(store.latest().database(database).orElseThrow().id());
+    FutureTask<List<String>> read =
+        new FutureTask<>(() -> {
+          try (Connection c = connect(1)) {
+            return rows(c, "TABLE other");
+          }
+        });
+    try (CatalogLease lease = store.acquire();
+        LockOwner owner = store.locks().ownerFor(() -> {})) {
+      assertThat(owner.lock(List.of(sessions.in(LockMode.ACCESS_EXCLUSIVE)), lease, true)).isNull();
+      Thread.ofVirtual().start(read);
+      assertThatThrownBy(() -> read.get(500, TimeUnit.MILLISECONDS))
+          .isInstanceOf(TimeoutException.class);
+    }
+    assertThat(read.get()).isEmpty();
   }
 }

@@ -124,7 +124,8 @@ final class EmptyTableLoad implements AutoCloseable {
     if (!tryToReplace(filled)) {
       transaction.schema().presence().admitOthers();
       ExecutionContext context = statement.get();
-      if (rows.writeBack(context.data()) instanceof Key taken) {
+      Key taken = rows.writeBack(context.data());
+      if (taken != null) {
         throw DuplicateKeys.error(layout, taken, context.evaluation());
       }
     }
