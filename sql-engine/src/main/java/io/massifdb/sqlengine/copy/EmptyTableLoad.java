@@ -123,6 +123,8 @@ final class EmptyTableLoad implements AutoCloseable {
     rows.finish();
     if (!tryToReplace(filled)) {
       transaction.schema().presence().admitOthers();
+      // The ingestion has fixed a snapshot, which lies below those that others have taken since.
+      transaction.open().catchUp();
       ExecutionContext context = statement.get();
       Key taken = rows.writeBack(context.data());
       if (taken != null) {
