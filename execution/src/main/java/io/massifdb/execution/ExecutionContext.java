@@ -1,6 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.execution.write.PartitionAccess;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param profile collects what the nodes do; null = nobody asks
 /// @param order which nodes of the plan work row by row
 /// @param partitions locks those that the rows turn out to need
+/// @param parts what earlier runs have derived from the plan
 public record ExecutionContext(
     DataAccess data,
     EvaluationContext evaluation,
@@ -38,7 +40,8 @@ public record ExecutionContext(
     @Nullable PlanProfile profile,
     ReferenceEvents references,
     EvaluationOrder order,
-    PartitionAccess partitions) {
+    PartitionAccess partitions,
+    PlanParts parts) {
 
   /// For a plan that runs in batches throughout.
   public ExecutionContext(
@@ -62,7 +65,8 @@ public record ExecutionContext(
         profile,
         references,
         EvaluationOrder.BATCHES,
-        PartitionAccess.LOCKED);
+        PartitionAccess.LOCKED,
+        PlanParts.NONE);
   }
 
   public boolean isRowByRow(PhysicalPlan node) {
@@ -107,7 +111,8 @@ public record ExecutionContext(
         profile,
         references,
         order,
-        partitions);
+        partitions,
+        parts);
   }
 
   public ExecutionContext withReferences(ReferenceEvents other) {
@@ -122,7 +127,8 @@ public record ExecutionContext(
         profile,
         other,
         order,
-        partitions);
+        partitions,
+        parts);
   }
 
   public ExecutionContext withProfile(@Nullable PlanProfile other) {
@@ -137,6 +143,7 @@ public record ExecutionContext(
         other,
         references,
         order,
-        partitions);
+        partitions,
+        parts);
   }
 }

@@ -142,7 +142,8 @@ public final class OperatorFactory {
             session.profile(),
             session.references(),
             session.order(),
-            session.partitions());
+            session.partitions(),
+            session.parts());
     this.changed = new ChangedRows(context);
   }
 
@@ -168,23 +169,25 @@ public final class OperatorFactory {
 
   private Operator operator(PhysicalPlan plan) {
     EvaluationContext scope = evaluation;
-    Values rows = context.profile() == null && given.isEmpty() ? GivenRows.of(plan) : null;
+    Values rows =
+        context.profile() == null && given.isEmpty() ? GivenRows.of(plan, context.parts()) : null;
     if (rows != null) {
-      return new ValuesOperator(rows, batchRows(plan), scope);
+      return new ValuesOperator(rows, batchRows(plan), scope, context.parts());
     }
     return switch (plan) {
       case IndexScan scan -> new ScanOperator(scan, context.data(), scope);
       case PhysicalPlan.InvertedScan scan -> new InvertedScanOperator(scan, context, scope);
-      case PointGet get -> new PointGetOperator(get, batchRows(plan), context.data(), scope);
+      case PointGet get ->
+          new PointGetOperator(get, batchRows(plan), context.data(), scope, context.parts());
       case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);
       case PhysicalPlan.LockRows lock -> lockRows(lock);
       case PhysicalPlan.Append append -> new AppendOperator(append, this::create, scope);
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
-      case Values values -> new ValuesOperator(values, batchRows(plan), scope);
+      case Values values -> new ValuesOperator(values, batchRows(plan), scope, context.parts());
 
-      case Compute compute -> new ComputeOperator(compute, input(compute), scope);
+      case Compute compute -> new ComputeOperator(compute, input(compute), scope, context.parts());
       case ProjectSet project -> new ProjectSetOperator(project, create(project.input()), scope);
       case Aggregate aggregate ->
           new AggregateOperator(aggregate, create(aggregate.input()), context);
@@ -241,7 +244,9 @@ public final class OperatorFactory {
 
   private Operator lookupInput(LookupJoin plan) {
     Operator entries =
-        given.containsKey(plan.input()) ? null : LookupInput.of(plan, context.data(), evaluation);
+        given.containsKey(plan.input())
+            ? null
+            : LookupInput.of(plan, context.data(), evaluation, context.parts());
     return entries == null ? create(plan.input()) : measured(plan.input(), entries);
   }
 

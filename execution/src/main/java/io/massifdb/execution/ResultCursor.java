@@ -9,6 +9,7 @@ import io.massifdb.execution.write.MutationOperator;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -52,7 +53,7 @@ public final class ResultCursor implements AutoCloseable {
     if (exhausted) {
       return null;
     }
-    context.evaluation().checkCancelled();
+    scope.checkCancelled();
     Batch batch = pull();
     if (batch == null) {
       exhausted = true;
@@ -84,10 +85,20 @@ public final class ResultCursor implements AutoCloseable {
     }
   }
 
+  /// Runs the same operators for the next statement. This run must have succeeded and be closed.
+  /// All of its context but the evaluation stays.
+  public ResultCursor again(EvaluationContext evaluation) {
+    if (open || failed) {
+      throw new AssertionError("the operators are not at rest");
+    }
+    scope.restart(evaluation);
+    return new ResultCursor(plan, root, changed, scope, context);
+  }
+
   /// Runs to the end, dropping rows.
   public void drain() {
     while (next() != null) {
-      context.evaluation().checkCancelled();
+      scope.checkCancelled();
     }
   }
 

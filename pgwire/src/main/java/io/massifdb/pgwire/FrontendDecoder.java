@@ -109,7 +109,10 @@ public final class FrontendDecoder {
   }
 
   private int length(int at) {
-    return ByteBuffer.wrap(buffer, at, 4).getInt();
+    return (buffer[at] << 24)
+        | ((buffer[at + 1] & 0xFF) << 16)
+        | ((buffer[at + 2] & 0xFF) << 8)
+        | (buffer[at + 3] & 0xFF);
   }
 
   private @Nullable FrontendMessage nextStartup() {
@@ -190,7 +193,7 @@ public final class FrontendDecoder {
     if (end - start < 1 + length) {
       return null;
     }
-    ByteBuffer body = ByteBuffer.wrap(buffer, start + 5, length - 4).slice();
+    ByteBuffer body = ByteBuffer.wrap(buffer, start + 5, length - 4);
     start += 1 + length;
     try {
       return whole(type, body);
@@ -314,7 +317,8 @@ public final class FrontendDecoder {
 
   private String text(ByteBuffer body) {
     int from = body.arrayOffset() + body.position();
-    return encoding.decode(body.array(), from, skipText(body));
+    int to = skipText(body);
+    return from == to ? "" : encoding.decode(body.array(), from, to);
   }
 
   private static byte[] terminated(ByteBuffer body) {

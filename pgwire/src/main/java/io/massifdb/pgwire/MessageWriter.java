@@ -306,8 +306,24 @@ public final class MessageWriter {
     if (value == null) {
       int32(-1);
     } else {
-      int32(value.length);
-      bytes(value);
+      value(value, 0, value.length);
+    }
+  }
+
+  public void value(byte[] source, int from, int to) {
+    int length = to - from;
+    int32(length);
+    ensure(length);
+    System.arraycopy(source, from, buffer, size, length);
+    size += length;
+  }
+
+  /** An integer of so many bytes as a value in binary form. */
+  public void binaryInteger(long value, int width) {
+    int32(width);
+    ensure(width);
+    for (int i = width - 1; i >= 0; i--) {
+      buffer[size++] = (byte) (value >> (Byte.SIZE * i));
     }
   }
 

@@ -17,9 +17,14 @@ public final class RowStore implements AutoCloseable {
   private long reservedBytes;
 
   public RowStore(List<SqlType> types, MemoryBudget memory) {
+    this(types, memory, 16);
+  }
+
+  /// @param capacity the rows that it has room for at first
+  public RowStore(List<SqlType> types, MemoryBudget memory, int capacity) {
     this.memory = memory;
     this.types = types;
-    this.columns = Batch.vectors(types, 16);
+    this.columns = Batch.vectors(types, capacity);
   }
 
   /// Everything that the operator delivers; opens and closes it.

@@ -18,11 +18,16 @@ public final class ComputeOperator implements Operator {
   private final @Nullable Expressions projections;
 
   public ComputeOperator(Compute plan, Operator input, EvaluationContext context) {
+    this(plan, input, context, PlanParts.NONE);
+  }
+
+  public ComputeOperator(Compute plan, Operator input, EvaluationContext context, PlanParts parts) {
     this.plan = plan;
     this.input = input;
     this.context = context;
     this.filter = Expressions.compile(plan.filter());
-    this.projections = plan.projections() == null ? null : new Expressions(plan.projections());
+    this.projections =
+        plan.projections() == null ? null : new Expressions(plan.projections(), parts);
   }
 
   @Override

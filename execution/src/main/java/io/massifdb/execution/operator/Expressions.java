@@ -17,13 +17,31 @@ import org.jspecify.annotations.Nullable;
 
 /// A list of expressions over the same input, compiled.
 public final class Expressions {
-  private final CompiledExpression[] compiled;
+
+  private static final PlanParts.Kind<List<? extends Expression>, CompiledExpression[]> COMPILED =
+      new PlanParts.Kind<>(Expressions::compileAll);
+
+  private CompiledExpression[] compiled;
+
+  /// Null unless other runs share [#compiled].
+  private @Nullable List<? extends Expression> shared;
 
   public Expressions(List<? extends Expression> expressions) {
-    compiled = new CompiledExpression[expressions.size()];
-    for (int i = 0; i < compiled.length; i++) {
-      compiled[i] = Evaluator.compileResult(expressions.get(i));
+    this(expressions, PlanParts.NONE);
+  }
+
+  /// @param expressions a list of the plan that has these parts
+  public Expressions(List<? extends Expression> expressions, PlanParts parts) {
+    compiled = parts.get(COMPILED, expressions);
+    shared = parts == PlanParts.NONE ? null : expressions;
+  }
+
+  private static CompiledExpression[] compileAll(List<? extends Expression> expressions) {
+    CompiledExpression[] all = new CompiledExpression[expressions.size()];
+    for (int i = 0; i < all.length; i++) {
+      all[i] = Evaluator.compileResult(expressions.get(i));
     }
+    return all;
   }
 
   /// Compiles a filter. As in PostgreSQL, a row that a plain comparison drops reaches no volatile
@@ -48,6 +66,11 @@ public final class Expressions {
 
   /// One vector for each expression, aligned with the physical rows of the batch.
   public Vector[] evaluate(Batch batch, EvaluationContext context) {
+    if (shared != null && batch.rowCount() > 1) {
+      // A compiled constant holds a vector as long as its longest batch, which no plan should keep.
+      compiled = compileAll(shared);
+      shared = null;
+    }
     Vector[] results = new Vector[compiled.length];
     for (int i = 0; i < results.length; i++) {
       results[i] = compiled[i].evaluate(batch, context);

@@ -8,12 +8,23 @@ import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import io.massifdb.planner.plan.PhysicalPlan.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A VALUES list with parameters is planned as a union of one projection for each row. As [Values]
 /// it needs one operator, not two for each row.
 public final class GivenRows {
+  private static final PlanParts.Kind<PhysicalPlan, Optional<Values>> ROWS =
+      new PlanParts.Kind<>(plan -> Optional.ofNullable(of(plan)));
+
   private GivenRows() {}
+
+  /// As [#of(PhysicalPlan)], worked out once for the plan.
+  public static @Nullable Values of(PhysicalPlan plan, PlanParts parts) {
+    return plan instanceof Values || plan instanceof Compute || plan instanceof SetOperation
+        ? parts.get(ROWS, plan).orElse(null)
+        : null;
+  }
 
   /// Null when the plan is anything else.
   public static @Nullable Values of(PhysicalPlan plan) {

@@ -1,9 +1,12 @@
 package io.massifdb.execution.operator;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan.Values;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,21 +14,26 @@ import org.jspecify.annotations.Nullable;
 /// Rows of expressions.
 public final class ValuesOperator implements Operator {
 
+  private static final PlanParts.Kind<Expression, CompiledExpression> CELL =
+      new PlanParts.Kind<>(Evaluator::compile);
+
   private final EvaluationContext context;
   private final List<List<Expression>> rows;
-  private final BatchBuilder builder;
+  private final List<SqlType> types;
+  private final PlanParts parts;
   private final int batchRows;
   private int next;
 
   public ValuesOperator(Values plan, EvaluationContext context) {
-    this(plan, Batch.CAPACITY, context);
+    this(plan, Batch.CAPACITY, context, PlanParts.NONE);
   }
 
-  public ValuesOperator(Values plan, int batchRows, EvaluationContext context) {
+  public ValuesOperator(Values plan, int batchRows, EvaluationContext context, PlanParts parts) {
     this.batchRows = batchRows;
     this.context = context;
     this.rows = plan.rows();
-    this.builder = new BatchBuilder(plan.types());
+    this.types = plan.types();
+    this.parts = rows.size() == 1 ? parts : PlanParts.NONE;
   }
 
   @Override
@@ -35,22 +43,25 @@ public final class ValuesOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    while (next < rows.size() && builder.size() < batchRows) {
-      List<Expression> row = rows.get(next++);
-      @Nullable Object[] values = new @Nullable Object[row.size()];
-      for (int i = 0; i < values.length; i++) {
-        values[i] = value(row.get(i));
-      }
-      builder.appendDatums(values);
+    int count = Math.min(rows.size() - next, batchRows);
+    if (count == 0) {
+      return null;
     }
-    return builder.takeIfAny();
+    Vector[] columns = Batch.vectors(types, count);
+    for (int i = 0; i < count; i++) {
+      List<Expression> row = rows.get(next++);
+      for (int c = 0; c < columns.length; c++) {
+        columns[c].append(value(row.get(c)));
+      }
+    }
+    return new Batch(count, columns);
   }
 
   private @Nullable Object value(Expression cell) {
     return switch (cell) {
       case Expression.Constant constant -> constant.value();
       case Expression.Parameter parameter -> context.parameter(parameter.index());
-      default -> Evaluator.evaluateConstant(cell, context);
+      default -> parts.get(CELL, cell).evaluate(new Batch(1), context).get(0);
     };
   }
 

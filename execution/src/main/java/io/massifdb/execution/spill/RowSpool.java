@@ -24,7 +24,7 @@ public final class RowSpool implements AutoCloseable {
 
   public RowSpool(List<SqlType> types, ExecutionContext context) {
     this.context = context;
-    held = new RowStore(types, context.memory());
+    held = new RowStore(types, context.memory(), 1); // Most statements write one row.
   }
 
   /// What a statement that writes keeps in memory for one purpose.

@@ -1,6 +1,7 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
@@ -16,7 +17,7 @@ public final class GeneratedColumns {
 
   public GeneratedColumns(List<GeneratedValue> generated, EvaluationContext context) {
     this.generated = generated;
-    this.values = new Expressions(generated.stream().map(GeneratedValue::value).toList());
+    this.values = new Expressions(Each.map(generated, GeneratedValue::value));
     this.context = context;
   }
 

@@ -63,7 +63,7 @@ public final class InsertOperator extends WritingOperator {
     this.plan = plan;
     this.update = update;
     this.changed = changed;
-    this.row = new Expressions(plan.row());
+    this.row = new Expressions(plan.row(), context.parts());
     this.checks = postponeViewChecks(plan.checks());
     this.constraints =
         new RowConstraints(

@@ -52,6 +52,12 @@ public final class PipelinedPlans {
             .allMatch(index -> index.state().isPublic() && !index.excludes());
   }
 
+  /// Whether the runs of an INSERT that [#mayBePostponed] can share their operators. They then
+  /// share their [ReferenceEvents] too, so there must never be any.
+  public static boolean mayShareOperators(Insert insert) {
+    return Each.all(insert.references(), it -> !it.timing().isDeferrable());
+  }
+
   /// The keys that the statement reads first follow from its parameters: see [#addReads].
   public static boolean hasKnownKeys(PhysicalPlan plan) {
     return switch (plan) {

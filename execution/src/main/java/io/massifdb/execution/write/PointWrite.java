@@ -261,7 +261,7 @@ public record PointWrite(
             bind(binder, row),
             primary.valueOrdinals(),
             notNull,
-            checks.stream().map(binder::bind).toList(),
+            Each.map(checks, binder::bind),
             bind(binder, returning));
     return isBound(program) ? new Bound(keys.getFirst(), program.encode()) : null;
   }
@@ -275,16 +275,16 @@ public record PointWrite(
 
   private static @Nullable List<Expression> bind(
       ProgramBinder binder, @Nullable List<Expression> expressions) {
-    return expressions == null ? null : expressions.stream().map(binder::bind).toList();
+    return expressions == null ? null : Each.map(expressions, binder::bind);
   }
 
   private static boolean isBound(WriteProgram program) {
     List<Expression> row = program.row();
     List<Expression> returning = program.returning();
     return (program.filter() == null || canTravel(program.filter()))
-        && (row == null || row.stream().allMatch(PointWrite::canTravel))
-        && program.checks().stream().allMatch(PointWrite::canTravel)
-        && (returning == null || returning.stream().allMatch(PointWrite::canTravel));
+        && (row == null || Each.all(row, PointWrite::canTravel))
+        && Each.all(program.checks(), PointWrite::canTravel)
+        && (returning == null || Each.all(returning, PointWrite::canTravel));
   }
 
   private static boolean canTravel(Expression expression) {

@@ -61,6 +61,16 @@ public final class PostponedWrites implements DataAccess {
     return bytes;
   }
 
+  /// Hands over what was recorded, and starts anew.
+  public void moveTo(PostponedWrites other) {
+    other.steps.addAll(steps);
+    other.keys += keys;
+    other.bytes += bytes;
+    steps.clear();
+    keys = 0;
+    bytes = 0;
+  }
+
   /// Adds what [#applyTo] will read.
   ///
   /// @param checksAtCommit whether the commit finds out if inserted keys are free

@@ -4,6 +4,7 @@ import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.write.KeyEvents.Kind;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,7 +94,7 @@ public final class ReferenceEvents implements AutoCloseable {
 
   /// Hands the events of the parts over to the caller, in the order of the parts.
   public List<ReferenceEvents> takeParts() {
-    List<ReferenceEvents> taken = List.copyOf(parts.values());
+    List<ReferenceEvents> taken = parts.isEmpty() ? List.of() : List.copyOf(parts.values());
     parts.clear();
     currentPart = null;
     return taken;
@@ -179,7 +180,7 @@ public final class ReferenceEvents implements AutoCloseable {
   public boolean isEmpty() {
     return groups.isEmpty()
         && triggers == null
-        && parts.values().stream().allMatch(ReferenceEvents::isEmpty);
+        && (parts.isEmpty() || Each.all(parts.values(), ReferenceEvents::isEmpty));
   }
 
   /// Forgets all events. The object can be used again.

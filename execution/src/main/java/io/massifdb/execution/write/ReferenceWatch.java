@@ -9,6 +9,7 @@ import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlException.Subject;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
@@ -60,7 +61,7 @@ final class ReferenceWatch {
   /// Notes what goes; keys with a NULL are nobody's reference.
   void removed(@Nullable Object[] before, @Nullable Object @Nullable [] after) {
     for (ReferencedKey key : referenced) {
-      if (key.columns().stream().anyMatch(ordinal -> before[ordinal] == null)) {
+      if (Each.any(key.columns(), ordinal -> before[ordinal] == null)) {
         continue;
       }
       if (after == null) {
@@ -107,7 +108,7 @@ final class ReferenceWatch {
 
   private static boolean same(
       List<Integer> columns, @Nullable Object[] before, @Nullable Object[] after) {
-    return columns.stream().allMatch(i -> Objects.deepEquals(before[i], after[i]));
+    return Each.all(columns, i -> Objects.deepEquals(before[i], after[i]));
   }
 
   /// Looks for the keys that the new rows refer to. After the statement's last write.
@@ -133,8 +134,8 @@ final class ReferenceWatch {
   private IntPredicate unchanged(ReferenceCheck check, Batch pairs) {
     int width = table.columns().size();
     return row ->
-        check.columns().stream()
-            .allMatch(i -> Objects.deepEquals(pairs.get(row, i), pairs.get(row, width + i)));
+        Each.all(
+            check.columns(), i -> Objects.deepEquals(pairs.get(row, i), pairs.get(row, width + i)));
   }
 
   /// Lets [#check] share one round trip with the writer's checks of unique keys.

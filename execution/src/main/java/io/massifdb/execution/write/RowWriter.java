@@ -50,8 +50,7 @@ final class RowWriter {
     this.data = data;
     this.context = context;
     this.numbered =
-        table.primary().keyOrdinals().stream()
-            .anyMatch(ordinal -> table.columns().get(ordinal).hidden());
+        Each.any(table.primary().keyOrdinals(), ordinal -> table.columns().get(ordinal).hidden());
     this.verified = table.expressions().isEmpty() ? Map.of() : verifiedRemovals();
   }
 
@@ -132,7 +131,7 @@ final class RowWriter {
 
   /// The keys that [#flush] will check.
   List<Key> pendingKeys() {
-    return pending.stream().map(KeyValue::key).toList();
+    return Each.map(pending, KeyValue::key);
   }
 
   void delete(@Nullable Object[] row) {
@@ -183,13 +182,25 @@ final class RowWriter {
   /// Whether an update removes the row's entry and inserts another, rather than overwriting it.
   private boolean replaces(
       IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
-    return !index.key(oldRow).equals(index.key(newRow))
+    return changesKey(index, oldRow, newRow)
         || ((isUnfinishedUnique(index, oldRow) || verified.containsKey(index.indexId()))
             && !Arrays.equals(index.value(oldRow), index.value(newRow)));
   }
 
   private boolean changesKey(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
-    return !table.primary().key(oldRow).equals(table.primary().key(newRow));
+    return changesKey(table.primary(), oldRow, newRow);
+  }
+
+  /// Equal integers and texts give equal keys, so most updates encode none to find that out.
+  private static boolean changesKey(
+      IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    for (int ordinal : index.keyOrdinals()) {
+      Object old = oldRow[ordinal];
+      if (!((old instanceof Long || old instanceof String) && old.equals(newRow[ordinal]))) {
+        return !index.key(oldRow).equals(index.key(newRow));
+      }
+    }
+    return false;
   }
 
   /// First half of an update: removes the entries whose key changes. The halves are apart so that a

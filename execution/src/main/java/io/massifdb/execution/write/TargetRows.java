@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class TargetRows {
   private final TableLayout table;
   private final ExecutionContext context;
-  private final RowOrder byKey;
+
   private final ChangedRows changed;
   private final boolean inMerge;
 
@@ -30,11 +30,13 @@ public final class TargetRows {
     this.inMerge = inMerge;
     this.table = table;
     this.context = context;
-    byKey =
-        new RowOrder(
-            table.primary().keyOrdinals().stream()
-                .map(ordinal -> new SortKey(ordinal, false, false))
-                .toList());
+  }
+
+  private RowOrder byKey() {
+    return new RowOrder(
+        table.primary().keyOrdinals().stream()
+            .map(ordinal -> new SortKey(ordinal, false, false))
+            .toList());
   }
 
   /// Rows in memory come as one batch in their order. Rows on disk come in the order of the key.
@@ -79,6 +81,9 @@ public final class TargetRows {
   }
 
   private Batch firstOfEach(Batch batch) {
+    if (batch.size() == 1) {
+      return batch;
+    }
     Set<Key> seen = new HashSet<>();
     int[] selection = new int[batch.size()];
     int count = 0;
@@ -105,7 +110,7 @@ public final class TargetRows {
   }
 
   private void forEachSorted(RowSpool input, Consumer<Batch> action) {
-    try (ExternalSort sort = new ExternalSort(input.types(), byKey, context)) {
+    try (ExternalSort sort = new ExternalSort(input.types(), byKey(), context)) {
       input.forEach(sort::add);
       sort.finish();
       Batch before = null;
@@ -119,6 +124,7 @@ public final class TargetRows {
 
   /// The rows whose key is above that of the row before them.
   private Batch risingRows(@Nullable Batch before, Batch batch) {
+    RowOrder byKey = byKey();
     int[] selection = new int[batch.size()];
     int count = 0;
     for (int i = 0; i < batch.size(); i++) {

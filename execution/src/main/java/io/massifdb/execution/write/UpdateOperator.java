@@ -38,7 +38,7 @@ public final class UpdateOperator extends WritingOperator {
     this.stale = new StaleRows(table, context);
     this.targets = targets;
     checkAtEndIfTriggered(plan.references());
-    this.row = new Expressions(plan.row());
+    this.row = new Expressions(plan.row(), context.parts());
     this.constraints = new RowConstraints(table, postponeViewChecks(plan.checks()), context);
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());

@@ -119,7 +119,7 @@ abstract class WritingOperator implements MutationOperator {
       return;
     }
     if (returned == null) {
-      returned = new Expressions(expressions);
+      returned = new Expressions(expressions, context.parts());
     }
     Vector[] values = returned.evaluate(batch, context.evaluation());
     store.append(new Batch(batch.rowCount(), values, batch.selection(), batch.size()));

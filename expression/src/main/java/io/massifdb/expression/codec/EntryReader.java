@@ -47,6 +47,15 @@ public final class EntryReader {
     this.valueTargets = new Vector[values];
   }
 
+  /// A reader of the same columns, for another thread.
+  public EntryReader(EntryReader other) {
+    this.program = other.program;
+    this.keyPlaces = other.keyPlaces;
+    this.valuePlaces = other.valuePlaces;
+    this.rowReader = new RowReader(other.rowReader);
+    this.valueTargets = new Vector[valuePlaces.length];
+  }
+
   /// Sets row `at` of the vectors, which must have it, fresh since they were cleared.
   public void read(byte[] key, byte[] value, Vector[] target, int at) {
     readKey(key, target, at);

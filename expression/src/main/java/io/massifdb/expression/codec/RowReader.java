@@ -63,6 +63,16 @@ public final class RowReader {
     }
   }
 
+  /// A reader of the same columns, for another thread.
+  RowReader(RowReader other) {
+    this.layout = other.layout;
+    this.wanted = other.wanted;
+    this.places = other.places;
+    this.widths = other.widths;
+    this.fixedLength = other.fixedLength;
+    this.variableCount = other.variableCount;
+  }
+
   /// Appends one row to the vectors.
   public void read(byte[] row, Vector[] vectors) {
     int at = vectors.length == 0 ? 0 : vectors[0].size();

@@ -26,6 +26,9 @@ public final class Each {
 
   /// An immutable list.
   public static <T> List<T> filter(Collection<T> elements, Predicate<? super T> test) {
+    if (elements.isEmpty()) {
+      return List.of();
+    }
     List<T> passed = new ArrayList<>(elements.size());
     for (T element : elements) {
       if (test.test(element)) {

@@ -23,6 +23,12 @@ public final class Evaluator {
   /// The value of an expression without columns, for constant folding and DEFAULTs.
   public static @org.jspecify.annotations.Nullable Object evaluateConstant(
       Expression expression, EvaluationContext context) {
+    // Most keys are such parameters, and a vector would give them back unchanged.
+    if (expression instanceof Expression.Parameter parameter
+        && parameter.type().kind().isInteger()
+        && context.parameter(parameter.index()) instanceof Long number) {
+      return number;
+    }
     return compile(expression).evaluate(new Batch(1), context).get(0);
   }
 

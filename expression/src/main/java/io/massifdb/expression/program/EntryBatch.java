@@ -2,6 +2,7 @@ package io.massifdb.expression.program;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.codec.EntryReader;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.vector.Batch;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// the other. A column is decoded when the first condition needs it, and only for the rows that are
 /// still alive; what no condition needs, for the rows that pass.
 final class EntryBatch {
-  private static final int FIRST_CAPACITY = 32;
+  private static final int FIRST_CAPACITY = 4;
   private static final byte[] NOTHING = {};
 
   /// A condition, and the columns that it needs.
@@ -41,11 +42,8 @@ final class EntryBatch {
   EntryBatch(ScanProgram program, List<ScanProgram.JoinKey> joinKeys, List<Expression> conditions) {
     this.program = program;
     this.reader = new EntryReader(program);
-    this.keyTests = joinKeys.stream().map(KeyTest::new).toList();
-    this.stages =
-        conditions.stream()
-            .map(condition -> new Stage(Evaluator.compile(condition), columns(condition)))
-            .toList();
+    this.keyTests = Each.map(joinKeys, KeyTest::new);
+    this.stages = Each.map(conditions, it -> new Stage(Evaluator.compile(it), columns(it)));
     this.vectors = Batch.vectors(program.columnTypes(), FIRST_CAPACITY);
     if (program.projections().isEmpty()) {
       wanted.set(0, vectors.length);

@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlFailures;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.expression.codec.EntryReader;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.ConditionOrder;
 import io.massifdb.expression.eval.Evaluator;
@@ -49,7 +50,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
             ? new EntryBatch(program, List.of(), List.of())
             : new EntryBatch(program, program.joinKeys(), conjuncts(condition));
     this.projections =
-        program.projections().stream().map(Evaluator::compile).toArray(CompiledExpression[]::new);
+        Each.map(program.projections(), Evaluator::compile).toArray(CompiledExpression[]::new);
     ScanAggregation aggregation = program.aggregation();
     this.groups = aggregation == null ? null : new PartialGroups(aggregation, program.rowTypes());
   }

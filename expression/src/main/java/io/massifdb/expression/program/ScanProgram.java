@@ -8,6 +8,7 @@ import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.DataType;
@@ -206,7 +207,7 @@ public record ScanProgram(
           case Expression.Parameter _, Expression.Correlation _ -> false;
           default -> true;
         };
-    return self && expression.children().stream().allMatch(ScanProgram::isPushable);
+    return self && Each.all(expression.children(), ScanProgram::isPushable);
   }
 
   /// Conversions of timestamptz depend on the session's time zone, those of `reg*` on the
@@ -240,8 +241,6 @@ public record ScanProgram(
 
   /// Types of the projected rows.
   List<SqlType> rowTypes() {
-    return projections.isEmpty()
-        ? columnTypes()
-        : projections.stream().map(Expression::type).toList();
+    return projections.isEmpty() ? columnTypes() : Each.map(projections, Expression::type);
   }
 }

@@ -16,13 +16,20 @@ import org.jspecify.annotations.Nullable;
 /// For it the filter is evaluated for the row alone (a batch of one); projections work on whole
 /// batches always.
 public final class ScanProgramEvaluator implements ScanEvaluator {
+  private final ProgramCache<WriteEvaluation> writes =
+      new ProgramCache<>(bytes -> new WriteEvaluation(WriteProgram.decode(bytes)));
+  private final ProgramCache<RowKeyProgram> rowKeys = new ProgramCache<>(RowKeyProgram::decode);
+
+  /// Not compiled, since a compiled constant holds a vector as long as a batch.
+  private final ProgramCache<ScanProgram> scans = new ProgramCache<>(ScanProgram::decode);
+
   @Override
   public RowChange change(byte[] program, byte[] key, byte @Nullable [] value) {
     if (value == null) {
       return RowChange.NONE;
     }
     try {
-      return new WriteEvaluation(WriteProgram.decode(program)).change(key, value);
+      return writes.get(program).change(key, value);
     } catch (SqlException exception) {
       throw SqlFailures.toProgramFailure(exception);
     }
@@ -31,7 +38,7 @@ public final class ScanProgramEvaluator implements ScanEvaluator {
   @Override
   public List<Key> rowKeys(byte[] program, byte[] output) {
     try {
-      return RowKeyProgram.decode(program).keys(output);
+      return rowKeys.get(program).keys(output);
     } catch (SqlException _) {
       return List.of(); // the gateway reads the rows itself, and meets the same error if it is one
     }
@@ -40,7 +47,7 @@ public final class ScanProgramEvaluator implements ScanEvaluator {
   @Override
   public Evaluation begin(byte[] program, long rowLimit, boolean rowByRow) {
     try {
-      return new ScanEvaluation(ScanProgram.decode(program), rowLimit, rowByRow);
+      return new ScanEvaluation(scans.get(program), rowLimit, rowByRow);
     } catch (SqlException exception) {
       throw SqlFailures.toProgramFailure(exception);
     }

@@ -1,12 +1,13 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.codec.BatchCodec;
-import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.EntryReader;
 import io.massifdb.expression.codec.RowCodec;
-import io.massifdb.expression.codec.RowReader;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
@@ -16,23 +17,38 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One run of a [WriteProgram]: a batch of one row.
+/// A compiled [WriteProgram], which runs on batches of one row. Many threads may use it at once.
 final class WriteEvaluation {
   private final WriteProgram program;
+  private final EntryReader pattern;
+  private final List<SqlType> types;
+  private final @Nullable CompiledExpression filter;
+  private final @Nullable List<CompiledExpression> row;
+  private final List<CompiledExpression> checks;
+  private final @Nullable List<CompiledExpression> returning;
 
   WriteEvaluation(WriteProgram program) {
     this.program = program;
+    ScanProgram read =
+        new ScanProgram(
+            program.keyColumns(), program.layout(), program.columns(), null, List.of(), -1);
+    this.pattern = new EntryReader(read);
+    this.types = read.columnTypes();
+    this.filter = program.filter() == null ? null : Evaluator.compile(program.filter());
+    this.row = program.row() == null ? null : Each.map(program.row(), Evaluator::compile);
+    this.checks = Each.map(program.checks(), Evaluator::compile);
+    this.returning =
+        program.returning() == null ? null : Each.map(program.returning(), Evaluator::compile);
   }
 
   RowChange change(byte[] key, byte[] value) {
     Vector[] old = decode(key, value);
     Batch one = new Batch(1, old);
-    Expression filter = program.filter();
-    if (filter != null
-        && Evaluator.compile(filter).filter(one, new int[1], EvaluationContext.NONE) == 0) {
+
+    if (filter != null && filter.filter(one, new int[1], EvaluationContext.NONE) == 0) {
       return RowChange.NONE;
     }
-    List<Expression> row = program.row();
+
     if (row == null) {
       return new RowChange(true, null, output(one));
     }
@@ -46,48 +62,18 @@ final class WriteEvaluation {
   }
 
   private Vector[] decode(byte[] key, byte[] value) {
-    List<ScanProgram.Source> columns = program.columns();
-    Vector[] vectors = new Vector[columns.size()];
-    @Nullable Object[] keyParts = null;
-    int[] wanted = new int[vectors.length];
-    int values = 0;
-    for (int i = 0; i < vectors.length; i++) {
-      switch (columns.get(i)) {
-        case ScanProgram.Source.KeyPart part -> {
-          if (keyParts == null) {
-            keyParts = KeyCodec.decode(key, program.keyColumns());
-          }
-          vectors[i] = Vector.create(program.keyColumns().get(part.index()).type(), 1);
-          vectors[i].append(keyParts[part.index()]);
-        }
-        case ScanProgram.Source.ValuePart part -> {
-          wanted[values++] = part.index();
-          vectors[i] = Vector.create(program.layout().columns().get(part.index()).type(), 1);
-        }
-      }
+    Vector[] vectors = Batch.vectors(types, 1);
+    for (Vector vector : vectors) {
+      vector.resize(1);
     }
-    readValue(value, vectors, wanted, values);
+    new EntryReader(pattern).read(key, value, vectors, 0);
     return vectors;
   }
 
-  private void readValue(byte[] value, Vector[] vectors, int[] wanted, int count) {
-    Vector[] targets = new Vector[count];
-    int next = 0;
-    for (int i = 0; i < vectors.length; i++) {
-      if (program.columns().get(i) instanceof ScanProgram.Source.ValuePart) {
-        targets[next++] = vectors[i];
-      }
-    }
-    new RowReader(program.layout(), java.util.Arrays.copyOf(wanted, count)).read(value, targets);
-  }
-
-  private static Vector[] evaluate(List<Expression> expressions, Batch batch) {
+  private static Vector[] evaluate(List<CompiledExpression> expressions, Batch batch) {
     Vector[] results = new Vector[expressions.size()];
     for (int i = 0; i < results.length; i++) {
-      results[i] =
-          expressions.get(i) instanceof Expression.Column column
-              ? batch.column(column.index())
-              : Evaluator.compile(expressions.get(i)).evaluate(batch, EvaluationContext.NONE);
+      results[i] = expressions.get(i).evaluate(batch, EvaluationContext.NONE);
     }
     return results;
   }
@@ -98,7 +84,7 @@ final class WriteEvaluation {
         throw new ProgramFailure(new byte[0], "a column that must not be NULL is");
       }
     }
-    for (Vector truth : evaluate(program.checks(), changed)) {
+    for (Vector truth : evaluate(checks, changed)) {
       if (!truth.isNull(0) && !((LongVector) truth).getBoolean(0)) {
         throw new ProgramFailure(new byte[0], "a check is violated");
       }
@@ -106,7 +92,7 @@ final class WriteEvaluation {
   }
 
   private byte[] output(Batch seen) {
-    List<Expression> returning = program.returning();
+
     return returning == null
         ? new byte[0]
         : BatchCodec.encode(new Batch(1, evaluate(returning, seen)));

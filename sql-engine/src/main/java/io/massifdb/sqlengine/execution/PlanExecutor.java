@@ -9,6 +9,7 @@ import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.operator.KnownValues;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.trigger.StatementTriggers;
@@ -227,14 +228,23 @@ public final class PlanExecutor {
     return Executor.execute(plan.plan(), context(plan, evaluation, null, false), rows);
   }
 
-  /** Opens an INSERT whose writes and checks are only recorded. */
+  /**
+   * Opens an INSERT whose writes and checks are only recorded.
+   *
+   * @param previous a finished run of this plan into these writes, whose operators run again
+   */
   public ResultCursor openPostponed(
-      PlannedStatement plan, EvaluationContext evaluation, PostponedWrites writes) {
+      PlannedStatement plan,
+      EvaluationContext evaluation,
+      PostponedWrites writes,
+      @Nullable ResultCursor previous) {
     requireRights(plan);
     requireWritable(plan);
     session.statement().runs(plan.plan());
     transaction.locks().require(plan);
-    return Executor.execute(plan.plan(), context(plan, evaluation, null, false).withData(writes));
+    return previous != null
+        ? previous.again(evaluation)
+        : Executor.execute(plan.plan(), context(plan, evaluation, null, false).withData(writes));
   }
 
   /** Runs a statement. One that others follow does not leave its checks to the commit. */
@@ -321,7 +331,8 @@ public final class PlanExecutor {
         profile,
         new ReferenceEvents(triggers),
         plan == null ? EvaluationOrder.BATCHES : plan.order(),
-        plan == null ? PartitionAccess.LOCKED : plans.partitionsOf(plan));
+        plan == null ? PartitionAccess.LOCKED : plans.partitionsOf(plan),
+        plan == null ? PlanParts.NONE : plan.partsForRun());
   }
 
   /**

@@ -4,10 +4,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.BytesVector;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.pgwire.MessageWriter;
@@ -85,8 +87,17 @@ public final class ResultEncoder {
   private void value(Vector vector, int row, int column) {
     if (vector.isNull(row)) {
       writer.value(null);
-    } else if (!binary[column] && vector instanceof LongVector longs && isInteger(types[column])) {
-      writer.decimal(longs.getLong(row));
+    } else if (vector instanceof LongVector longs && isInteger(types[column])) {
+      if (binary[column]) {
+        writer.binaryInteger(longs.getLong(row), width(types[column]));
+      } else {
+        writer.decimal(longs.getLong(row));
+      }
+    } else if (vector instanceof BytesVector texts
+        && isPlainText(types[column])
+        && writer.encoding().isUtf8()) {
+      Headroom.require(texts.length(row));
+      writer.value(texts.data(), texts.start(row), texts.end(row));
     } else {
       Object value = vector.get(row);
       if (value == null) {
@@ -97,6 +108,20 @@ public final class ResultEncoder {
               ? BinaryFormat.encode(value, types[column], writer.encoding())
               : writer.encoding().encode(TextFormat.format(value, types[column], evaluation)));
     }
+  }
+
+  /** Both forms of these types are their characters. */
+  private static boolean isPlainText(SqlType type) {
+    TypeKind kind = type.kind();
+    return kind == TypeKind.TEXT || kind == TypeKind.VARCHAR || kind == TypeKind.CHAR;
+  }
+
+  private static int width(SqlType integer) {
+    return switch (integer.kind()) {
+      case INT2 -> Short.BYTES;
+      case INT4 -> Integer.BYTES;
+      default -> Long.BYTES;
+    };
   }
 
   private static boolean isInteger(SqlType type) {

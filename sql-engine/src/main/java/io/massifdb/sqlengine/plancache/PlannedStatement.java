@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.CatalogDependencies;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param accesses what whoever runs it must be allowed to do
  * @param plainReads where it may take speculative locks
  * @param order which nodes work row by row
+ * @param parts what its runs share
  */
 public record PlannedStatement(
     PhysicalPlan plan,
@@ -43,7 +45,8 @@ public record PlannedStatement(
     PlanLocks locks,
     List<Access> accesses,
     PlainReads plainReads,
-    EvaluationOrder order) {
+    EvaluationOrder order,
+    PlanParts parts) {
   public PlannedStatement {
     accesses = List.copyOf(accesses);
     tables = Collections.unmodifiableSortedSet(new TreeSet<>(tables));
@@ -65,6 +68,11 @@ public record PlannedStatement(
   /** See {@link EvaluationOrder#withBatchedWrites}. */
   public PlannedStatement withBatchedWrites() {
     return with(catalogVersion, order.withBatchedWrites(), locks);
+  }
+
+  /** Some nodes for partitions are made while the statement runs, so such plans keep nothing. */
+  public PlanParts partsForRun() {
+    return locks.hasPartitions() ? PlanParts.NONE : parts.forRun();
   }
 
   /** Such a statement takes no short way around the operators that write. */
@@ -91,7 +99,8 @@ public record PlannedStatement(
         newLocks,
         accesses,
         plainReads,
-        newOrder);
+        newOrder,
+        parts);
   }
 
   /** Whether it meets row-level security, and so holds only for the role that it was made for. */

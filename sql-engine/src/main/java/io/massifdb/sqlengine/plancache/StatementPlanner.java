@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.write.PointWrite;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Limits;
@@ -135,7 +136,8 @@ public final class StatementPlanner {
         PlanLocks.of(plan, bound.accesses(), tables, catalog),
         bound.accesses(),
         readOnly ? PlainReads.of(plan) : PlainReads.NONE,
-        order);
+        order,
+        new PlanParts());
   }
 
   /** A condition over a value of the type, which it calls VALUE; the value is column 0. */

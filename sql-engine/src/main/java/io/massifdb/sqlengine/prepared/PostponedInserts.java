@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.prepared;
 
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.write.PipelinedPlans;
 import io.massifdb.execution.write.PostponedWrites;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
@@ -42,6 +43,10 @@ final class PostponedInserts {
   private int keys;
   private long bytes;
   private boolean beganTransaction;
+  private @Nullable Operators last;
+
+  /** The operators of a statement that succeeded, for the next one if it has the same plan. */
+  private record Operators(PlannedStatement plan, ResultCursor cursor, PostponedWrites recorder) {}
 
   /** The statement that an error belongs to; past the last one if it belongs to none. */
   private int current;
@@ -84,12 +89,18 @@ final class PostponedInserts {
    *
    * @param begins the statement opened an implicit transaction
    */
+  @SuppressWarnings("ReferenceEquality")
   void add(Portal portal, PlannedStatement plan, boolean begins) {
 
     long mark = writer.mark();
     PostponedWrites writes = new PostponedWrites(executor.usage(), executor.journal());
     EvaluationContext evaluation = executor.evaluation(portal.parameters());
-    ResultCursor cursor = executor.openPostponed(plan, evaluation, writes);
+    Operators kept = last != null && last.plan() == plan ? last : null;
+    last = null;
+    PostponedWrites recorder =
+        kept == null ? new PostponedWrites(executor.usage(), executor.journal()) : kept.recorder();
+    ResultCursor cursor =
+        executor.openPostponed(plan, evaluation, recorder, kept == null ? null : kept.cursor());
     portal.open(cursor);
     writer.retain(true);
     // First: should it fail, a duplicate among the rows before is still the error to report.
@@ -99,10 +110,17 @@ final class PostponedInserts {
     inserts.add(
         new Postponed(
             portal.statement().sql(), mark, statements.get(""), writes, cursor.references()));
-    var _ =
-        portal.fetch(
-            cursor, 0, new ResultEncoder(writer, evaluation, plan.types(), portal.resultFormats()));
-    executor.noteChanges(((PhysicalPlan.Insert) plan.plan()).table().tableId(), cursor.rowCount());
+    try {
+      var _ =
+          portal.fetch(
+              cursor,
+              0,
+              new ResultEncoder(writer, evaluation, plan.types(), portal.resultFormats()));
+    } finally {
+      recorder.moveTo(writes);
+    }
+    PhysicalPlan.Insert insert = (PhysicalPlan.Insert) plan.plan();
+    executor.noteChanges(insert.table().tableId(), cursor.rowCount());
     writer.commandComplete(cursor.commandTag());
     portal.finish();
     if (transaction.inBlock()) {
@@ -110,6 +128,9 @@ final class PostponedInserts {
     }
     keys += writes.keys();
     bytes += writes.bytes();
+    if (PipelinedPlans.mayShareOperators(insert)) {
+      last = new Operators(plan, cursor, recorder);
+    }
   }
 
   /** Settles between two statements. */
@@ -221,6 +242,7 @@ final class PostponedInserts {
   void forget() {
     inserts.forEach(insert -> insert.references().close());
     inserts.clear();
+    last = null;
     keys = 0;
     bytes = 0;
     current = 0;

@@ -75,12 +75,12 @@ public final class LookupJoinOperator implements Operator {
     this.input = input;
     this.groups = new InputGroups(input, plan.input().types());
     this.tests = new ScanRestriction(entries, null);
-    this.keys = new Expressions(plan.keys());
+    this.keys = new Expressions(plan.keys(), context.parts());
     this.findsOne = index.unique() && plan.keys().size() == index.keyColumns().size();
     this.context = context;
     this.fetcher =
         RowFetcher.serves(plan)
-            ? new RowFetcher(plan, keys, context.data(), context.evaluation())
+            ? new RowFetcher(plan, keys, context.data(), context.evaluation(), context.parts())
             : null;
   }
 

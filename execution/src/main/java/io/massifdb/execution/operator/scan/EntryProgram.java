@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.codec.EntryReader;
 import io.massifdb.expression.eval.CompiledExpression;
@@ -11,29 +12,51 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Does at the gateway, for entries that were read by key, what a scan's program does at the range:
 /// decodes the wanted columns, filters and projects.
 final class EntryProgram {
+  private static final PlanParts.Kind<PhysicalPlan.PointGet, Columns> OF_GET =
+      new PlanParts.Kind<>(get -> Columns.of(get.index(), get.sources()));
+  private static final PlanParts.Kind<PhysicalPlan.IndexScan, Columns> OF_SCAN =
+      new PlanParts.Kind<>(scan -> Columns.of(scan.index(), scan.sources()));
+
+  /// @param pattern is only copied
+  private record Columns(EntryReader pattern, List<SqlType> types) {
+    static Columns of(IndexLayout index, List<ScanProgram.Source> sources) {
+      ScanProgram program =
+          new ScanProgram(index.keyColumns(), index.valueLayout(), sources, null, List.of(), -1);
+      return new Columns(new EntryReader(program), program.columnTypes());
+    }
+  }
+
   private final EntryReader reader;
   private final List<SqlType> types;
   private final @Nullable CompiledExpression filter;
   private final @Nullable Expressions projections;
 
+  EntryProgram(PhysicalPlan.IndexScan scan, PlanParts parts) {
+    this(parts.get(OF_SCAN, scan), scan.filter(), scan.projections(), parts);
+  }
+
   /// @param projections empty = the wanted columns
   EntryProgram(
-      IndexLayout index,
-      List<ScanProgram.Source> sources,
+      PhysicalPlan.PointGet get,
       @Nullable Expression filter,
-      List<Expression> projections) {
-    ScanProgram columns =
-        new ScanProgram(index.keyColumns(), index.valueLayout(), sources, null, List.of(), -1);
-    this.reader = new EntryReader(columns);
-    this.types = columns.columnTypes();
+      List<Expression> projections,
+      PlanParts parts) {
+    this(parts.get(OF_GET, get), filter, projections, parts);
+  }
+
+  private EntryProgram(
+      Columns columns, @Nullable Expression filter, List<Expression> projections, PlanParts parts) {
+    this.reader = new EntryReader(columns.pattern);
+    this.types = columns.types;
     this.filter = Expressions.compile(filter);
-    this.projections = projections.isEmpty() ? null : new Expressions(projections);
+    this.projections = projections.isEmpty() ? null : new Expressions(projections, parts);
   }
 
   /// The i-th physical row is that of the i-th entry. A batch without living rows is not projected.

@@ -54,8 +54,7 @@ public final class InvertedScanOperator implements Operator {
     this.scope = scope;
     this.layout = plan.terms().matches().findFirst().orElseThrow().layout();
     PhysicalPlan.IndexScan table = plan.table();
-    this.program =
-        new EntryProgram(table.index(), table.sources(), table.filter(), table.projections());
+    this.program = new EntryProgram(table, context.parts());
     TermCondition.Recheck test = plan.recheck();
     this.recheck = test == null ? null : Evaluator.compile(test.condition());
   }

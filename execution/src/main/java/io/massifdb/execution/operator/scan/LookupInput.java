@@ -3,6 +3,7 @@ package io.massifdb.execution.operator.scan;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.program.RowKeyProgram;
@@ -16,6 +17,7 @@ import io.massifdb.planner.plan.PhysicalPlan.PointGet;
 import io.massifdb.planner.plan.SpanTemplate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the input of a [LookupJoin] so that the rows which the join will look up come with it,
@@ -25,10 +27,22 @@ public final class LookupInput {
   /// takes no more rounds than the timestamp, the entries and the rows would.
   private static final int KEYS_MAX = 3;
 
+  private static final PlanParts.Kind<LookupJoin, Optional<Input>> INPUT =
+      new PlanParts.Kind<>(plan -> Optional.ofNullable(input(plan)));
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Input(IndexScan scan, byte[] rowKeys) {}
+
   private LookupInput() {}
 
   /// Null when the input is no plain read of an index, or does not have the keys as columns.
-  public static @Nullable Operator of(LookupJoin plan, DataAccess data, EvaluationContext context) {
+  public static @Nullable Operator of(
+      LookupJoin plan, DataAccess data, EvaluationContext context, PlanParts parts) {
+    Input input = parts.get(INPUT, plan).orElse(null);
+    return input == null ? null : ScanOperator.forRows(input.scan, input.rowKeys, data, context);
+  }
+
+  private static @Nullable Input input(LookupJoin plan) {
     IndexScan input =
         switch (plan.input()) {
           case IndexScan scan -> scan;
@@ -49,7 +63,7 @@ public final class LookupInput {
     RowKeyProgram rowKeys =
         new RowKeyProgram(
             input.types(), index.tableId(), index.indexId(), index.keyColumns(), places);
-    return ScanOperator.forRows(input, rowKeys.encode(), data, context);
+    return new Input(input, rowKeys.encode());
   }
 
   private static @Nullable IndexScan asScan(PointGet get) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
@@ -30,19 +31,20 @@ public final class PointGetOperator implements Operator {
   private final DataAccess data;
   private final EvaluationContext context;
   private final EntryProgram entries;
+  private final PlanParts parts;
   private List<Key> keys = List.of();
   private int next;
   private @Nullable Consumer<Batch> beforeWait;
   private boolean keepsSnapshot;
 
   public PointGetOperator(
-      PointGet plan, int batchRows, DataAccess data, EvaluationContext context) {
+      PointGet plan, int batchRows, DataAccess data, EvaluationContext context, PlanParts parts) {
+    this.parts = parts;
     this.batchRows = batchRows;
     this.plan = plan;
     this.data = data;
     this.context = context;
-    this.entries =
-        new EntryProgram(plan.index(), plan.sources(), plan.filter(), plan.projections());
+    this.entries = new EntryProgram(plan, plan.filter(), plan.projections(), parts);
   }
 
   @Override
@@ -79,7 +81,7 @@ public final class PointGetOperator implements Operator {
 
   /// Only a row that has changed is tested again, since the filter may be volatile.
   private Batch lockMatching(List<Key> chunk) {
-    EntryProgram filter = new EntryProgram(plan.index(), plan.sources(), plan.filter(), List.of());
+    EntryProgram filter = new EntryProgram(plan, plan.filter(), List.of(), parts);
     List<Key> present = new ArrayList<>(chunk.size());
     List<byte[]> seen = present(chunk, data.getAll(chunk, Locking.NONE), present);
     data.usage().read(plan.index().tableId(), plan.index().indexId(), chunk.size(), seen.size());
@@ -99,7 +101,7 @@ public final class PointGetOperator implements Operator {
             .boxed()
             .toList();
     Batch rows =
-        new EntryProgram(plan.index(), plan.sources(), null, plan.projections())
+        new EntryProgram(plan, null, plan.projections(), parts)
             .run(Each.map(kept, locked::get), Each.map(kept, newest::get), context);
     return plan.columns().isEmpty() ? rows.withoutColumns() : rows;
   }

@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -29,12 +30,16 @@ public final class RowFetcher {
   private final @Nullable CompiledExpression condition;
   private final EvaluationContext context;
 
-  public RowFetcher(LookupJoin plan, Expressions keys, DataAccess data, EvaluationContext context) {
+  public RowFetcher(
+      LookupJoin plan,
+      Expressions keys,
+      DataAccess data,
+      EvaluationContext context,
+      PlanParts parts) {
     this.plan = plan;
     IndexScan scan = plan.entries();
     this.reader = new RowLocker(scan.index(), keys, scan.locking(), data, context);
-    this.entries =
-        new EntryProgram(scan.index(), scan.sources(), scan.filter(), scan.projections());
+    this.entries = new EntryProgram(scan, parts);
     this.condition = Expressions.compile(plan.condition());
     this.context = context;
   }

@@ -7,6 +7,7 @@ import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanOutput;
@@ -133,7 +134,7 @@ public final class ScanOperator implements Operator {
         plan.index().valueLayout(),
         plan.sources(),
         filter == null ? null : binder.bind(filter),
-        plan.projections().stream().map(binder::bind).toList(),
+        Each.map(plan.projections(), binder::bind),
         -1);
   }
 

@@ -4,6 +4,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.type.SqlType;
@@ -65,11 +66,29 @@ public final class SpanEncoder {
 
   /// The keys in order; the template must bind every key column to points.
   public List<Key> keys(SpanTemplate template) {
+    if (template.branches().size() == 1 && areSingle(template.branches().getFirst())) {
+      return singleKey(template.branches().getFirst());
+    }
     Set<Key> keys = new TreeSet<>();
     for (List<ColumnSpan> branch : template.branches()) {
       combinations(branch).forEach(values -> keys.add(index.keyOf(values)));
     }
     return List.copyOf(keys);
+  }
+
+  private static boolean areSingle(List<ColumnSpan> columns) {
+    return Each.all(
+        columns, it -> it instanceof ColumnSpan.Points points && points.values().size() == 1);
+  }
+
+  /// Empty if a value equals none of its column's type.
+  private List<Key> singleKey(List<ColumnSpan> columns) {
+    List<@Nullable Object> values = new ArrayList<>(columns.size());
+    for (int i = 0; i < columns.size(); i++) {
+      Expression value = ((ColumnSpan.Points) columns.get(i)).values().getFirst();
+      addExact(evaluate(value), value.type(), index.keyColumns().get(i).type(), values);
+    }
+    return values.size() == columns.size() ? List.of(index.keyOf(values)) : List.of();
   }
 
   private List<List<@Nullable Object>> combinations(List<ColumnSpan> columns) {
