@@ -172,36 +172,29 @@ public final class ColumnChanges {
           String.join("\n", dependants),
           "Use DROP ... CASCADE to drop the dependent objects too.");
     }
-    if (table.columns().stream()
-        .noneMatch(
-            it -> table.primary().uses(it.id()) && (it.id() == column.id() || reads(it, column)))) {
-      return withoutColumn(table, column.id(), context);
-    }
-    SchemaChange keyless = KeyChange.dropWithColumn(table, drop.cascade(), context);
-    return keyless.then(
-        withoutColumn(
-            keyless.catalog().table(table.id()).orElseThrow(),
-            column.id(),
-            context.with(keyless.catalog())));
-  }
-
-  /** A column that goes with something else, by CASCADE, cannot take the rows' key along. */
-  private static void requireNoKey(TableDescriptor table, ColumnDescriptor column) {
-    if (table.primary().uses(column.id())) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "a column of the primary key must be dropped by ALTER TABLE");
-    }
+    return withoutColumn(table, column, drop.cascade(), context);
   }
 
   /** With all that depends on it. */
   public static SchemaChange withoutColumn(
       TableDescriptor table, int columnId, DdlContext context) {
-    ColumnDescriptor column = table.column(columnId);
+    return withoutColumn(table, table.column(columnId), true, context);
+  }
+
+  private static SchemaChange withoutColumn(
+      TableDescriptor table, ColumnDescriptor column, boolean cascade, DdlContext context) {
+    int columnId = column.id();
+    if (Each.any(
+        table.columns(),
+        it -> table.primary().uses(it.id()) && (it.id() == columnId || reads(it, column)))) {
+      CatalogSnapshot keyless = KeyChange.dropWithColumn(table, cascade, context).catalog();
+      return withoutColumn(
+          keyless.table(table.id()).orElseThrow(), columnId, context.with(keyless));
+    }
     CatalogSnapshot catalog = context.catalog();
     for (ColumnDescriptor other : table.columns()) {
       if (other.id() == columnId || reads(other, column)) {
-        requireNoKey(table, other);
+
         catalog = Dependents.without(table.id(), other.id(), context.with(catalog));
         catalog = Dependencies.withoutReferencesTo(table, other.id(), catalog);
       }

@@ -20,6 +20,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import java.util.ArrayList;
@@ -298,7 +299,9 @@ final class ConstraintChanges {
       TableDescriptor table, IndexDescriptor index, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = withoutReferences(table, index, cascade, context.catalog());
     return store(
-        ExpressionColumns.withoutUnused(table.withoutIndex(index.id())), context.with(catalog));
+        ExpressionColumns.withoutUnused(
+            catalog.table(table.id()).orElseThrow().withoutIndex(index.id())),
+        context.with(catalog));
   }
 
   /**
@@ -322,13 +325,12 @@ final class ConstraintChanges {
                     .formatted(key.name(), child.name(), index.name()),
                 "Use DROP ... CASCADE to drop the dependent objects too.");
           }
+          TableDescriptor present = catalog.table(child.id()).orElseThrow();
           catalog =
               catalog.with(
-                  catalog
-                      .table(child.id())
-                      .orElseThrow()
+                  present
                       .withForeignKeys(
-                          child.foreignKeys().stream().filter(it -> it.oid() != key.oid()).toList())
+                          Each.filter(present.foreignKeys(), it -> it.oid() != key.oid()))
                       .withVersion(child.version() + 1));
         }
       }

@@ -2,6 +2,7 @@ package io.massifdb.ddl.table;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
@@ -10,6 +11,8 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
@@ -23,7 +26,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
  * Changes of the key under which the rows of a table lie. The table begins anew under other keys,
  * as by TRUNCATE, and its rows are written again.
  */
-final class KeyChange {
+public final class KeyChange {
   private KeyChange() {}
 
   /**
@@ -40,13 +43,17 @@ final class KeyChange {
     Statement.Expression using = set.using();
     String value = using == null ? Names.quoted(column.name()) : using.sql();
     TableDescriptor changed =
-        Truncation.emptied(table).withColumn(column.id(), it -> it.withType(set.type()));
+        Truncation.renumbered(table).withColumn(column.id(), it -> it.withType(set.type()));
     return SchemaChange.of(context.catalog().with(changed))
         .with(new SchemaChange.Rewrite(old, Map.of(column.id(), value)));
   }
 
   /** Without its primary key: the rows lie under a hidden number, as in a table made without. */
   static SchemaChange drop(TableDescriptor table, DdlContext context) {
+    return SchemaChange.of(context.catalog().with(Truncation.renumbered(numbered(table, context))));
+  }
+
+  private static TableDescriptor numbered(TableDescriptor table, DdlContext context) {
     int id = table.nextColumnId();
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(
@@ -63,9 +70,49 @@ final class KeyChange {
             SchemaState.PUBLIC,
             true,
             null);
-    TableDescriptor changed = Truncation.emptied(table.withColumns(columns).withPrimary(key));
-    return SchemaChange.of(context.catalog().with(changed))
-        .with(new SchemaChange.Rewrite(table, Map.of()));
+    return table.withColumns(columns).withPrimary(key);
+  }
+
+  /** Turns the keys that a change rewrites into indexes, which any action can alter or drop. */
+  public static SchemaChange asIndexes(SchemaChange change, DdlContext context) {
+    CatalogSnapshot catalog = context.catalog();
+    for (SchemaChange.Rewrite rewrite : change.rewrites()) {
+      TableDescriptor table = context.catalog().table(rewrite.old().id()).orElseThrow();
+      List<IndexDescriptor> indexes = new ArrayList<>(table.indexes());
+      indexes.addFirst(table.primary().withId(table.nextIndexId()).asConstraint(true));
+      catalog = catalog.with(Truncation.renumbered(numbered(table, context).withIndexes(indexes)));
+    }
+    return settled(SchemaChange.of(catalog), context.catalog());
+  }
+
+  /** Adds the rewrites of the tables that lost their key, by whichever cascade. */
+  public static SchemaChange settled(SchemaChange change, CatalogSnapshot before) {
+    SchemaChange result = change;
+    for (TableDescriptor old : dropped(before, change.catalog())) {
+      result = result.with(new SchemaChange.Rewrite(old, Map.of()));
+    }
+    result
+        .rewrites()
+        .forEach(it -> before.table(it.old().id()).ifPresent(Truncation::requireMayMove));
+    return result;
+  }
+
+  /** Guards a cascade that runs outside of a statement, where no rows can be rewritten. */
+  public static void requireNoneDropped(CatalogSnapshot before, CatalogSnapshot after) {
+    if (!dropped(before, after).isEmpty()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a column of the primary key must be dropped by ALTER TABLE");
+    }
+  }
+
+  /** The tables that lose the key under which their rows lie, as they were before. */
+  private static List<TableDescriptor> dropped(CatalogSnapshot before, CatalogSnapshot after) {
+    return after.tablesChangedSince(before).stream()
+        .filter(it -> !it.isView() && it.hasImplicitKey())
+        .flatMap(it -> before.table(it.id()).stream())
+        .filter(it -> !it.hasImplicitKey())
+        .toList();
   }
 
   /** For DROP COLUMN: without the key, and with CASCADE without the foreign keys to it. */

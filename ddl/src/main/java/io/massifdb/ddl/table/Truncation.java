@@ -76,6 +76,10 @@ public final class Truncation {
    */
   public static TableDescriptor emptied(TableDescriptor table) {
     requireMayMove(table);
+    return renumbered(table);
+  }
+
+  static TableDescriptor renumbered(TableDescriptor table) {
     int id = table.nextIndexId();
     TableDescriptor emptied = table.withPrimary(table.primary().withId(id++));
     List<IndexDescriptor> indexes = new ArrayList<>();

@@ -12,6 +12,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
+import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.DroppedFields;
 import io.massifdb.ddl.type.TableRowTypes;
@@ -118,18 +119,10 @@ public final class DdlRunner {
     boolean concurrently = onlyStatement && DdlModes.saysConcurrently(statement);
     Runnable lockNamed = () -> locks(statement, concurrently, context).named().take();
     SchemaChange change = orAfterWaiting(() -> compute(statement, arguments, context), lockNamed);
-    if (statement instanceof Statement.Alter alter
-        && alter.actions().size() > 1
-        && RowRewrite.mayGetCompany(change)) {
+    if (RowRewrite.hasCompany(change, before)) {
       lockNamed.run();
-      // The rows are written anew for each action, all within this transaction.
-      for (Statement.AlterAction action : alter.actions()) {
-        changeCatalog(
-            new Statement.Alter(alter.kind(), alter.name(), alter.ifExists(), List.of(action)),
-            false,
-            sql,
-            arguments);
-      }
+      turnKeysIntoIndexes(statement, change, context);
+      changeCatalog(statement, false, sql, arguments);
       return;
     }
     change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
@@ -147,7 +140,7 @@ public final class DdlRunner {
       OwnerWork.requireNoTemporary(before, change.catalog());
     }
     executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
-    RowRewrite.requireAlone(change);
+
     apply(
         statement,
         IndexIds.madeUnique(before, change, context.newId()),
@@ -160,6 +153,28 @@ public final class DdlRunner {
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
   }
 
+  /** The statement then runs as a whole, and moves the rows under the key that it builds. */
+  private void turnKeysIntoIndexes(Statement statement, SchemaChange wanted, DdlContext context) {
+    CatalogSnapshot before = context.catalog();
+    SchemaChange change =
+        PartitionUpkeep.settled(KeyChange.asIndexes(wanted, context), statement, context);
+    change =
+        IndexIds.madeUnique(before, withConsequences(statement, change, context), context.newId());
+    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
+    locks(statement, false, context)
+        .changing(change, services.catalog().needsFences())
+        .reading()
+        .take();
+    transaction.change(change.catalog(), List.of());
+    rows.adapt(
+        statement,
+        change,
+        before,
+        IndexBuilds.of(change, before, false, false, transaction),
+        List.of(),
+        false);
+  }
+
   private DdlLocks locks(Statement statement, boolean concurrent, DdlContext context) {
     return new DdlLocks(statement, concurrent, context, transaction.schema());
   }
@@ -170,7 +185,7 @@ public final class DdlRunner {
             Definitions.settled(dispatcher.change(statement, arguments, context), context),
             context);
     TypeUsage.requireForNewUses(change.catalog(), context);
-    return change;
+    return KeyChange.settled(change, context.catalog());
   }
 
   /**

@@ -5,8 +5,8 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
+import io.massifdb.ddl.table.Truncation;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import java.util.List;
@@ -15,28 +15,29 @@ import java.util.stream.Collectors;
 
 /** Writes the rows of a table whose key changes, inside the transaction of the change. */
 record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
-  /** What else computes rows would read columns that the rewritten ones no longer have. */
-  private static boolean hasCompany(SchemaChange change) {
+
+  /** Whether the change has other work on rows, which one copy under the new key would miss. */
+  static boolean hasCompany(SchemaChange change, CatalogSnapshot before) {
     Set<Long> rewritten =
         change.rewrites().stream().map(it -> it.old().id()).collect(Collectors.toSet());
-    // Partitions may differ: one stores its rows under the key, another has an index for it.
-    return rewritten.size() < change.rewrites().size()
-        || change.newValues().stream().anyMatch(it -> rewritten.contains(it.tableId()))
-        || change.newDefaults().stream().anyMatch(it -> rewritten.contains(it.tableId()))
-        || change.newIndexes().stream().anyMatch(it -> rewritten.contains(it.tableId()));
+    return !rewritten.isEmpty()
+        && (rewritten.size() < change.rewrites().size()
+            || !change.newIndexes().isEmpty()
+            || Each.any(
+                rewritten,
+                id ->
+                    hasNewParts(
+                        before.table(id).orElseThrow(), change.catalog().table(id).orElseThrow())));
   }
 
-  /** Partitions get the new indexes of their parent only after all actions of a statement. */
-  static boolean mayGetCompany(SchemaChange change) {
-    return hasCompany(change) || (!change.rewrites().isEmpty() && !change.newIndexes().isEmpty());
-  }
-
-  static void requireAlone(SchemaChange change) {
-    if (hasCompany(change)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "a change of the primary key must be in a statement of its own");
-    }
+  /** A column with a new type or value has a new id, and an unfilled index is not public. */
+  private static boolean hasNewParts(TableDescriptor old, TableDescriptor table) {
+    return !Truncation.mayMove(table)
+        || Each.any(
+            table.columns(),
+            it ->
+                old.findColumn(it.id()).isEmpty()
+                    && !(it.hidden() && table.primary().uses(it.id())));
   }
 
   void run(RunAs role, CatalogSnapshot before, CatalogSnapshot after) {

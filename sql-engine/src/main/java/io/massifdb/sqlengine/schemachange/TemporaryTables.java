@@ -9,6 +9,7 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Dependencies;
 import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
+import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -65,6 +66,7 @@ public final class TemporaryTables {
           case DROP -> {
             CatalogSnapshot rest =
                 Dependencies.withoutRelation(table, true, contexts.of(transaction.catalog()));
+            KeyChange.requireNoneDropped(transaction.catalog(), rest);
             transaction.open().beginStatement();
             transaction.change(rest, List.of());
           }
@@ -131,6 +133,7 @@ public final class TemporaryTables {
     for (Relation relation : catalog.relationsIn(schema.id())) {
       rest = Dependents.without(relation.id(), 0, contexts.withoutSearchPath(rest));
     }
+    KeyChange.requireNoneDropped(catalog, rest);
     return rest.withoutSchema(schema.id());
   }
 }
