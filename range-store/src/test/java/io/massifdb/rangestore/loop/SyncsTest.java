@@ -33,9 +33,11 @@ class SyncsTest {
     assertThat(cluster.agreed(1, 2, 3)).hasSize(PROPOSALS + 1);
   }
 
-  /** The next entries tell of the commit index, and a tick does when there are none. */
+  /**
+   * Each entry reaches each follower once, the spare one in batches. A tick tells of the commits.
+   */
   @Test
-  void underLoadFollowersAreToldOfCommitsByTheNextEntries() {
+  void underLoadFollowersGetEntriesAndCommitsInBatches() {
     TestCluster cluster = new TestCluster(53, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
     cluster.put(RANGE, "first", "v");
     TestStore leader = cluster.leaseholder(RANGE);
@@ -43,19 +45,22 @@ class SyncsTest {
     for (int i = 0; i < PROPOSALS; i++) {
       cluster.put(RANGE, "k" + i, "v");
     }
+    long before = cluster.timeline.nowNanos();
+    assertThat(cluster.agreed(1, 2, 3)).hasSize(PROPOSALS + 1);
+    assertThat(cluster.timeline.nowNanos() - before).isLessThan(100_000_000);
     List<Boolean> empty = new ArrayList<>();
+    int entries = 0;
     for (RaftMessageCodec.Frame frame : leader.transport().sent) {
       for (RaftMessageCodec.Envelope each : frame.envelopes()) {
         if (each.message() instanceof Message.AppendEntries append) {
           empty.add(append.entries().isEmpty());
+          entries += append.entries().size();
         }
       }
     }
-    assertThat(empty.stream().filter(each -> !each)).hasSize(2 * PROPOSALS);
+    assertThat(entries).isEqualTo(2 * PROPOSALS);
+    assertThat(empty.stream().filter(each -> !each)).hasSizeLessThan(2 * PROPOSALS);
     assertThat(empty.stream().filter(each -> each).count()).isLessThan(PROPOSALS / 2);
-    long before = cluster.timeline.nowNanos();
-    assertThat(cluster.agreed(1, 2, 3)).hasSize(PROPOSALS + 1);
-    assertThat(cluster.timeline.nowNanos() - before).isLessThan(100_000_000);
   }
 
   /** What was not synced may be lost, and is learnt again from the leader. */
