@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
 /** Sessions of different nodes see one sequence, as sessions of one PostgreSQL server do. */
@@ -68,6 +70,31 @@ class SequencesAcrossNodesTest {
     assertThat(alternate("invoice_id_seq", 3)).containsExactly("50", "51", "52");
     assertThat(rows(two, "SELECT last_value, is_called FROM invoice_id_seq"))
         .containsExactly("52|t");
+  }
+
+  /// The server would retry the first text as a statement, the others as a round or a transaction.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "DO $$ BEGIN PERFORM setval('gate_seq', n) FROM gate; UPDATE gate SET n = 0; END $$",
+        "SELECT setval('gate_seq', n) FROM gate; UPDATE gate SET n = 0",
+        "BEGIN; SELECT setval('gate_seq', n) FROM gate; UPDATE gate SET n = 0; COMMIT"
+      })
+  void aConflictDoesNotRepeatSetval(String text) throws Exception {
+    run(two, "DROP TABLE IF EXISTS gate", "CREATE TABLE gate (id int PRIMARY KEY, n int)");
+    run(two, "CREATE SEQUENCE gate_seq OWNED BY gate.n", "INSERT INTO gate VALUES (1, 100)");
+    run(two, "BEGIN", "UPDATE gate SET n = 99");
+    try (ExecutorService threads = Executors.newSingleThreadExecutor()) {
+      Future<?> setter = threads.submit(() -> assertFails(one, text, "40001"));
+      while (!setter.isDone() && rows(two, "SELECT is_called FROM gate_seq").contains("f")) {
+        Thread.sleep(5);
+      }
+      List<String> taken = rows(two, "SELECT nextval('gate_seq')");
+      run(two, "COMMIT");
+      setter.get();
+      assertThat(taken).containsExactly("101");
+    }
+    assertThat(rows(two, "SELECT nextval('gate_seq')")).containsExactly("102");
   }
 
   @Test

@@ -25,6 +25,7 @@ public final class SessionSequences implements SequenceAccess {
   private final BooleanSupplier readOnly;
   private final Supplier<Rights> rights;
   private final Supplier<String> temporarySchema;
+  private final Runnable neverRepeat;
   private final Map<Long, Long> obtained = new TreeMap<>();
 
   /** The sequence of the latest nextval; 0 before the first. */
@@ -35,7 +36,9 @@ public final class SessionSequences implements SequenceAccess {
       SessionTransaction transaction,
       BooleanSupplier readOnly,
       Supplier<Rights> rights,
-      Supplier<String> temporarySchema) {
+      Supplier<String> temporarySchema,
+      Runnable neverRepeat) {
+    this.neverRepeat = neverRepeat;
     this.temporarySchema = temporarySchema;
     this.rights = rights;
     this.store = store;
@@ -185,6 +188,8 @@ public final class SessionSequences implements SequenceAccess {
     reservations.discard(sequenceOid);
     SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
     if (restart == null) {
+      // A retry would move the sequence back over the values that others have taken since.
+      neverRepeat.run();
       store.set(sequence, position);
     } else {
       restart.position = position;

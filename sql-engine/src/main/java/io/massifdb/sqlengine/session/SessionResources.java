@@ -80,7 +80,8 @@ public final class SessionResources {
             transaction,
             () -> settings.get("transaction_read_only").equals("on"),
             user::rights,
-            session.searchPath()::temporarySchema);
+            session.searchPath()::temporarySchema,
+            this::neverRepeat);
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
     this.largeObjects = new SessionLargeObjects(transaction, user, databaseId, services);
     SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
@@ -155,8 +156,10 @@ public final class SessionResources {
     return replication;
   }
 
+  /// The statement does what no rollback undoes, so the server retries neither it nor its round.
   private void neverRepeat() {
     round.giveUp();
+    transaction.nesting().neverRepeat();
     if (transaction.status() != SessionTransaction.Status.IDLE) {
       transaction.seen();
     }
