@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface BatchResult {
   /**
    * One answer per request, in their order. {@code begin}: what was drawn for a transaction that
-   * began with the batch. {@code contention}: who was in its way, in the order of time.
+   * began with the batch, or whose S the range has moved. {@code contention}: who was in its way,
+   * in the order of time.
    */
   record Answers(
       List<Answer> answers, @Nullable Timestamp begin, Waits waits, List<Contention> contention)

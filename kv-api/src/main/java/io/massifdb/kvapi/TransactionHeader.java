@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@link #beginning} header has no B yet: the batch is the first read of a transaction, by
  * key, and the leaseholder draws B for it. It waits for nobody: with another transaction in the way
  * it is refused with {@code LOCK_NOT_AVAILABLE} and B, and comes again in its own name.
+ *
+ * <p>{@code earlierReads}, if not null, is all that the transaction has read, and is valid at S.
+ * The batch is one locking read by key. If that meets a newer version, the leaseholder may draw a
+ * new S, refresh these spans, and answer with the row and the new S.
  */
 public record TransactionHeader(
     TransactionId id,
@@ -23,9 +27,21 @@ public record TransactionHeader(
     NodeId gateway,
     Timestamp readTimestamp,
     int readSequence,
-    List<Integer> liveSequences) {
+    List<Integer> liveSequences,
+    @Nullable List<KeySpan> earlierReads) {
   public TransactionHeader {
     liveSequences = List.copyOf(liveSequences);
+    earlierReads = earlierReads == null ? null : List.copyOf(earlierReads);
+  }
+
+  public TransactionHeader(
+      TransactionId id,
+      @Nullable Key anchor,
+      NodeId gateway,
+      Timestamp readTimestamp,
+      int readSequence,
+      List<Integer> liveSequences) {
+    this(id, anchor, gateway, readTimestamp, readSequence, liveSequences, null);
   }
 
   public TransactionHeader(
@@ -63,5 +79,10 @@ public record TransactionHeader(
 
   public TransactionHeader withLiveSequences(List<Integer> ascending) {
     return new TransactionHeader(id, anchor, gateway, readTimestamp, readSequence, ascending);
+  }
+
+  public TransactionHeader withEarlierReads(List<KeySpan> spans) {
+    return new TransactionHeader(
+        id, anchor, gateway, readTimestamp, readSequence, liveSequences, spans);
   }
 }

@@ -24,7 +24,7 @@ public record RangeLoad(
     SortedMap<NodeId, Float> gateways) {
   public static final RangeLoad NONE = new RangeLoad(0, 0, null, false, null);
 
-  /** Of which the gateways are not known. */
+  /** Makes a load that does not say which nodes sent the requests. */
   public RangeLoad(
       float reads,
       float writes,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.testkit.SimulatedNetwork;
@@ -17,6 +18,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the transaction of pgbench costs three nodes, counted in virtual time.
 class CommitCostTest {
@@ -28,10 +31,19 @@ class CommitCostTest {
   private final Map<NodeId, Integer> syncs = new TreeMap<>();
   private final Random random = new Random(1);
   private int committed;
+  private int calls;
+
+  /// The node of the clients. Node 0 holds all leases.
+  private int gateway;
+
+  /// Clients that keep step never overtake each other, and so meet no newer version.
+  private boolean dawdles;
+
   private boolean stopped;
 
   /// For each transaction.
-  private record Cost(double requests, double commands, double rounds) {}
+  private record Cost(
+      double requests, double commands, double rounds, double calls, double leaderSyncs) {}
 
   /// In the order of `pgbench -i`. The accounts take over 1 MiB.
   private void load(boolean split) {
@@ -61,7 +73,11 @@ class CommitCostTest {
     client.run(
         "BEGIN",
         "UPDATE accounts SET balance = balance + 1 WHERE id = " + account,
-        "SELECT balance FROM accounts WHERE id = " + account,
+        "SELECT balance FROM accounts WHERE id = " + account);
+    if (dawdles) {
+      world.sleep(Duration.ofMillis(random.nextInt(20)));
+    }
+    client.run(
         "UPDATE tellers SET balance = balance + 1 WHERE id = " + random.nextInt(100),
         "UPDATE branches SET balance = balance + 1 WHERE id = " + random.nextInt(branches),
         "INSERT INTO history VALUES (1, 1, 1, 1, CURRENT_TIMESTAMP)",
@@ -87,7 +103,7 @@ class CommitCostTest {
           .forEach(it -> machine.transfer(it.descriptor(), home));
     }
     for (int i = 0; i < clients; i++) {
-      ThreeSessions.Client client = s.another(0);
+      ThreeSessions.Client client = s.another(gateway);
       world.spawn(
           "teller",
           () -> {
@@ -98,15 +114,26 @@ class CommitCostTest {
     }
     await(100);
     syncs.clear();
+    world
+        .cluster()
+        .network()
+        .setListener((_, channel, _) -> {
+          if (channel == Transport.Channel.KV || channel == Transport.Channel.ORACLE) {
+            calls++;
+          }
+        });
     long requests = sum(ReplicaStatus::batches);
     long commands = sum(ReplicaStatus::appliedIndex);
     long nanos = world.nanos();
-    double count = await(600);
+    // After some seconds the leases would follow the clients.
+    double count = await(gateway == 0 ? 600 : 200);
     Cost cost =
         new Cost(
             (sum(ReplicaStatus::batches) - requests) / count,
             (sum(ReplicaStatus::appliedIndex) - commands) / count,
-            (world.nanos() - nanos) / count / ROUND.toNanos());
+            (world.nanos() - nanos) / count / ROUND.toNanos(),
+            calls / count,
+            syncs.get(home) / count);
     stopped = true;
     System.out.println(cost + " " + syncs);
     return cost;
@@ -167,6 +194,28 @@ class CommitCostTest {
     s.play(() -> {
       load(true);
       assertThat(rounds(8, 1)).isBetween(1.0, 1.5);
+    });
+  }
+
+  /// The upkeep of the cluster adds a few syncs.
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void thePartsOfACommitShareOneSync(int node) {
+    gateway = node;
+    s.play(() -> {
+      load(true);
+      assertThat(measure(1, 10).leaderSyncs).isBetween(0.99, 1.05);
+    });
+  }
+
+  /// They are three locking reads and the commit, although many snapshots have to move.
+  @Test
+  void anotherGatewayMakesFourCalls() {
+    gateway = 1;
+    dawdles = true;
+    s.play(() -> {
+      load(false);
+      assertThat(measure(8, 3).calls).isBetween(3.9, 4.2);
     });
   }
 }

@@ -65,7 +65,7 @@ class HomeNodeTest {
     }
   }
 
-  /** Of the table and of the oracle. */
+  /** Returns the nodes that hold the leases of the table's ranges and of the oracle's range. */
   private Set<NodeId> leaseholders() {
     return new PlacementCheck(world.cluster())
         .leases().stream()

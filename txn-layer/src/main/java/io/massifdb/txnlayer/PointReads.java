@@ -164,9 +164,8 @@ final class PointReads {
       open =
           round(keys, open, values, position, spec, state.isolation == IsolationLevel.SERIALIZABLE);
       if (!open.isEmpty()) {
-        boolean valuesStay =
-            lock != LockStrength.KEY_SHARED && spec.condition() == LockCondition.ALWAYS;
-        mover.move(valuesStay ? open.stream().map(keys::get).toList() : List.of(), lock);
+
+        mover.move(spec.keepsValues() ? open.stream().map(keys::get).toList() : List.of(), lock);
         open =
             state.isolation == IsolationLevel.SERIALIZABLE
                 ? stillUnknown(keys, open, values, position, spec)
@@ -377,6 +376,13 @@ final class PointReads {
       return lock != LockStrength.NONE && !presenceOnly;
     }
 
+    /** Whether the lock keeps others from changing the row, or from inserting it. */
+    boolean keepsValues() {
+      return lock != LockStrength.NONE
+          && lock != LockStrength.KEY_SHARED
+          && condition == LockCondition.ALWAYS;
+    }
+
     boolean isPlain() {
       return lock == LockStrength.NONE && waitPolicy == WaitPolicy.WAIT && !check;
     }
@@ -483,7 +489,17 @@ final class PointReads {
         return answers;
       }
     }
-    return gets.send(state.header(position), requests);
+    TransactionHeader header = state.header(position);
+    if (requests.size() != 1 || !spec.keepsValues() || spec.waitPolicy() != WaitPolicy.WAIT) {
+      return gets.send(header, requests);
+    }
+    List<RoutedAnswer> answers =
+        gets.send(mover.offerMove(header, requests.getFirst().span().start()), requests);
+    Timestamp movedTo = answers.getFirst().movedTo();
+    if (movedTo != null) {
+      mover.movedByRange(movedTo);
+    }
+    return answers;
   }
 
   private void keepLocked(Key key, byte @Nullable [] found, LockStrength lock) {

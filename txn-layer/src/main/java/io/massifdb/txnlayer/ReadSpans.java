@@ -105,6 +105,10 @@ final class ReadSpans {
     byStart.clear();
   }
 
+  int size() {
+    return byStart.size();
+  }
+
   boolean isEmpty() {
     return byStart.isEmpty();
   }

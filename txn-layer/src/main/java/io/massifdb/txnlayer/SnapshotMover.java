@@ -1,9 +1,13 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.TransactionException.Origin;
+import io.massifdb.txnlayer.routing.RangeLocation;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotMover {
   private static final int BROUGHT_MAX = 64;
+
+  /** So many earlier reads travel with each locking read at most. */
+  private static final int OFFERED_MAX = 16;
 
   private final TransactionState state;
   private final Refresher refresher;
@@ -67,6 +74,46 @@ final class SnapshotMover {
         }
       }
     }
+  }
+
+  /**
+   * Returns the header for a locking read of the key. It lets the key's range move S, if that range
+   * can validate all earlier reads by itself.
+   */
+  TransactionHeader offerMove(TransactionHeader header, Key key) {
+    if (!restsOnFewSpans() || state.buffer.visible(key, Integer.MAX_VALUE) != null) {
+      return header;
+    }
+    RangeLocation range = state.gateway.sender().cache().find(key);
+    List<KeySpan> spans = new ArrayList<>();
+    for (ReadSpans.ReadSpan read : state.validatedReads()) {
+      if (range == null
+          || !range.descriptor().span().contains(read.span())
+          || !read.validAt().equals(header.readTimestamp())) {
+        return header;
+      }
+      spans.add(read.span());
+    }
+    return header.withEarlierReads(spans);
+  }
+
+  private boolean restsOnFewSpans() {
+    return state.isolation == IsolationLevel.SERIALIZABLE
+        && !state.readOnly
+        && !state.exported
+        && !state.hasStandIn()
+        && !state.writeThrough.hasBegun()
+        && state.present.isEmpty()
+        && state.partialReads.all().isEmpty()
+        && state.reads.size() <= OFFERED_MAX;
+  }
+
+  /** The range has taken the offer, and has found the earlier reads valid at the timestamp. */
+  void movedByRange(Timestamp fresh) {
+    state.reads.allValidAt(fresh);
+    state.guards.allValidAt(fresh);
+    state.lockedRows.moveTo(fresh);
+    state.moveSnapshot(fresh);
   }
 
   /** For a plain read, which can do without: false when S has to stay. */

@@ -256,6 +256,11 @@ final class TransactionState {
     return snapshot;
   }
 
+  /** Whether another timestamp stands in for S at the moment. */
+  boolean hasStandIn() {
+    return fixedSnapshot != null || keptSnapshot != null;
+  }
+
   private Timestamp withinLimit(Timestamp drawn) {
     if (!drawn.isBefore(limit.get())) {
       throw new TransactionRetryException(
@@ -569,7 +574,11 @@ final class TransactionState {
           waitingIndexes.add(indexes.get(answer.index()));
         } else {
           done.add(
-              new RoutedAnswer(indexes.get(answer.index()), answer.request(), answer.answer()));
+              new RoutedAnswer(
+                  indexes.get(answer.index()),
+                  answer.request(),
+                  answer.answer(),
+                  answer.movedTo()));
         }
       }
       if (waiting.isEmpty()) {

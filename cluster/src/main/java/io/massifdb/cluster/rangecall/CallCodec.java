@@ -33,7 +33,39 @@ public final class CallCodec {
   private static final int TRACE_FIELD_BYTES = Short.BYTES + TraceParent.BYTES;
   private static final byte[] NO_TRACE = {};
 
+  /** The tag of the batch's field {@code bundle_left}, which comes next. Its value is one byte. */
+  private static final byte BUNDLE_FIELD = 7 << 3;
+
   private CallCodec() {}
+
+  /** Marks a call as one of a bundle, of which so many are left, itself included. */
+  static byte[] bundled(byte[] call, int left) {
+    if (left > Byte.MAX_VALUE) {
+      throw new IllegalArgumentException("a bundle of " + left + " calls");
+    }
+    int at = afterTrace(call);
+    return ByteBuffer.allocate(call.length + 2)
+        .put(call, 0, at)
+        .put(BUNDLE_FIELD)
+        .put((byte) left)
+        .put(call, at, call.length - at)
+        .array();
+  }
+
+  /** Returns 1 for the last call of a bundle, and 0 for a call that is in none. */
+  static int bundleLeft(byte[] call) {
+    int at = afterTrace(call);
+    return at + 1 < call.length && call[at] == BUNDLE_FIELD ? call[at + 1] : 0;
+  }
+
+  private static int afterTrace(byte[] call) {
+    return CALL_HEADER_BYTES + (isTraced(call) ? TRACE_FIELD_BYTES : 0);
+  }
+
+  private static boolean isTraced(byte[] call) {
+    return call.length >= CALL_HEADER_BYTES + TRACE_FIELD_BYTES
+        && ByteBuffer.wrap(call).getShort(CALL_HEADER_BYTES) == TRACE_FIELD;
+  }
 
   static byte[] call(
       CallId id, @Nullable Priority priority, @Nullable TraceParent trace, BatchRequest request) {
@@ -54,11 +86,9 @@ public final class CallCodec {
 
   /** Null unless the batch belongs to a traced statement. */
   static @Nullable TraceParent trace(byte[] call) {
-    if (call.length < CALL_HEADER_BYTES + TRACE_FIELD_BYTES) {
-      return null;
-    }
-    ByteBuffer in = ByteBuffer.wrap(call).position(CALL_HEADER_BYTES);
-    return in.getShort() == TRACE_FIELD ? TraceParent.decode(in) : null;
+    return isTraced(call)
+        ? TraceParent.decode(ByteBuffer.wrap(call).position(CALL_HEADER_BYTES + Short.BYTES))
+        : null;
   }
 
   /** Of a call or a control message. */

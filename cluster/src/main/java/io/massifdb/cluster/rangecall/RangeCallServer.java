@@ -6,6 +6,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.admission.Account;
 import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.Bundle;
 import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
@@ -45,7 +46,7 @@ public final class RangeCallServer {
   private final RangeService ranges;
   private final Admission admission;
   private final Clock clock;
-  private final Scheduler scheduler;
+  private final IncomingCalls incoming;
   private final Tracer tracer;
 
   /** The latest try of each batch. */
@@ -58,7 +59,7 @@ public final class RangeCallServer {
     this.ranges = new AdmittedRanges(ranges);
     this.admission = admission;
     this.clock = clock;
-    this.scheduler = scheduler;
+    this.incoming = new IncomingCalls(scheduler);
     this.tracer = tracer;
   }
 
@@ -85,7 +86,8 @@ public final class RangeCallServer {
       return;
     }
     RunningCall replaced = earlier;
-    scheduler.spawnShort("batch", () -> serve(batch, call, replaced, payload, reply));
+    incoming.arrived(
+        from, CallCodec.bundleLeft(payload), () -> serve(batch, call, replaced, payload, reply));
     scheduleSweep();
   }
 
@@ -98,6 +100,7 @@ public final class RangeCallServer {
     try {
       if (earlier != null) {
         earlier.cancel();
+        Bundle.leave();
         var _ = earlier.ended.join();
       }
       reply.ok(fitting(answer(call, payload), payload));
@@ -195,6 +198,7 @@ public final class RangeCallServer {
 
   private void sweep() {
     sweeping.set(false);
+    incoming.startAll();
     long now = clock.monotonicNanos();
     for (RunningCall call : calls.values()) {
       if (!call.isCancelled() && now - call.heardNanos() > ORPHAN_AFTER.toNanos()) {

@@ -38,9 +38,6 @@ public final class TransportRangeClient implements RangeClient {
   /** How long a report of progress counts: one lost poll does not fail the batch. */
   private static final Duration PROGRESS_VALID = Duration.ofSeconds(3);
 
-  /** This class ends a call itself; the transport's timeout is only a backstop. */
-  private static final Duration CALL_TIMEOUT = Duration.ofDays(1);
-
   private static final Duration LAST_ANSWER = Duration.ofMillis(50);
 
   private final Transport transport;
@@ -116,7 +113,7 @@ public final class TransportRangeClient implements RangeClient {
         return tooLarge(request, call);
       }
       long sentNanos = clock.monotonicNanos();
-      CompletableFuture<byte[]> answer = transport.call(node, Channel.KV, call, CALL_TIMEOUT);
+      CompletableFuture<byte[]> answer = new OutgoingCalls(transport, node).call(call);
       try {
         if (!awaitWhileProgressing(node, id, answer, timeout, range)) {
           silent.add(node);

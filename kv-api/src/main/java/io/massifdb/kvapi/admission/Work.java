@@ -124,6 +124,7 @@ public final class Work implements AutoCloseable {
    * charged. The work keeps the rest of its slice, so that frequent waits cost it no turns.
    */
   public static Scope waiting() {
+    Bundle.leave();
     Work work = CURRENT.get();
     if (work == null || work.waiting) {
       return NOTHING;
@@ -227,6 +228,7 @@ public final class Work implements AutoCloseable {
 
   /** A statement can be refused once: when it first queues as one that is no longer short. */
   private void nextSlice(boolean mayThrow) {
+    Bundle.leave();
     Level level = Level.of(account.priority(), admission.sliceNanos());
     boolean mayRefuse = mayThrow && level != Level.SHORT && !account.isAccepted();
     try (Scope _ = waits.during(WaitEvent.ADMISSION)) {

@@ -98,6 +98,11 @@ final class PartsCodec {
     if (header.readSequence() != Integer.MAX_VALUE) {
       builder.setReadSequence(header.readSequence());
     }
+    List<KeySpan> earlierReads = header.earlierReads();
+    if (earlierReads != null) {
+      builder.setMovable(true);
+      earlierReads.forEach(read -> builder.addEarlierReads(span(read)));
+    }
     return builder.build();
   }
 
@@ -108,7 +113,10 @@ final class PartsCodec {
         new NodeId(header.getGateway()),
         new Timestamp(header.getReadTimestamp()),
         header.hasReadSequence() ? header.getReadSequence() : Integer.MAX_VALUE,
-        header.getLiveSequencesList());
+        header.getLiveSequencesList(),
+        header.getMovable()
+            ? header.getEarlierReadsList().stream().map(PartsCodec::span).toList()
+            : null);
   }
 
   static KvProto.Contention contention(Contention contention) {

@@ -39,6 +39,7 @@ final class GroupHandle implements ReplicaGroup {
   private final Group group;
   private final GroupLog log;
   private final GroupLease lease;
+  private final ProposalQueue proposals;
   private volatile View view;
   private volatile long appliedIndex;
 
@@ -47,6 +48,7 @@ final class GroupHandle implements ReplicaGroup {
     this.group = group;
     this.log = log;
     this.lease = lease;
+    this.proposals = new ProposalQueue(loop);
     this.view = view;
   }
 
@@ -162,9 +164,7 @@ final class GroupHandle implements ReplicaGroup {
     var _ =
         outcome.thenAccept(end -> loop.activity().proposalEnded(end, loop.nowNanos() - proposed));
     Span span = ProposalSpans.begin(range(), commandBytes, outcome);
-    if (!loop.post(() -> group.propose(term, proposal, outcome, span))) {
-      outcome.complete(new ProposalOutcome.Dropped("the store is closing"));
-    }
+    proposals.add(() -> group.propose(term, proposal, outcome, span), outcome);
     return outcome;
   }
 

@@ -275,7 +275,8 @@ public final class Replica {
       size.makeRoom(batch, deadline);
       return riders.accepts(batch)
           ? riders.execute(batch, deadline)
-          : new BatchExecution(this, batch, deadline).run();
+          : SnapshotMove.after(
+              new BatchExecution(this, batch, deadline).run(), this, batch, deadline);
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
     } catch (InterruptedException interrupted) {

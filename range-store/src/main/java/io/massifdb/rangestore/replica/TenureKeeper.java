@@ -4,6 +4,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Bundle;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.changes.HoldFence;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
@@ -82,6 +83,8 @@ final class TenureKeeper {
   }
 
   private @Nullable Tenure begin(Duration budget) {
+    Bundle.leave(); // another thread may hold the lock while it waits for the oracle
+
     lock.lock();
     try {
       OptionalLong term = group.leaseTerm();

@@ -107,7 +107,8 @@ class RepeatedStatementsTest {
     }
   }
 
-  /// Of node and client together. The median leaves out planning and background work.
+  /// Returns the bytes that node and client together allocate in one run. The median leaves out
+  /// planning and background work.
   private static long medianBytes(Run work) throws SQLException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long[] bytes = new long[61];

@@ -71,7 +71,10 @@ public final class Announcer {
     }
   }
 
-  /** Who meets an intent in these spans asks its record. */
+  /**
+   * Frees the locks without announcing the commit. A request that then meets one of the intents has
+   * to look up the transaction's record.
+   */
   private void release(TransactionHeader header, List<KeySpan> spans) {
     sender.sendAcross(
         header, spans.stream().<Request>map(Request.ReleaseLocks::new).toList(), BUDGET, null);

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.admission.Bundle;
 import io.massifdb.txnlayer.routing.Pieces.Piece;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
  * requests (R9). Confined to the calling thread.
  */
 final class AcrossRanges {
+  /** The batches of a bundle wait for each other's evaluation, so all must be short. */
+  private static final int BUNDLED_REQUESTS_MAX = 256;
+
+  private static final int BUNDLED_BYTES_MAX = 64 << 10;
+
   private final RangeSender sender;
   private final @Nullable TransactionHeader transaction;
   private final Deadline deadline;
@@ -94,9 +100,14 @@ final class AcrossRanges {
   /** Sends all batches; returns the pieces of those that met a split. */
   private List<Piece> sendAll(List<List<Piece>> batches) {
     List<Supplier<SendOutcome>> tasks = new ArrayList<>();
+    Bundle bundle = fitOneBundle(batches) ? new Bundle(batches.size()) : null;
     for (List<Piece> batch : batches) {
       List<Request> requests = batch.stream().map(Piece::request).toList();
-      tasks.add(() -> sendOne(requests));
+      tasks.add(() -> {
+        try (var _ = bundle == null ? null : bundle.enter()) {
+          return sendOne(requests);
+        }
+      });
     }
     List<SendOutcome> outcomes =
         tasks.size() == 1 ? List.of(tasks.getFirst().get()) : sender.fanout().run("send", tasks);
@@ -128,6 +139,27 @@ final class AcrossRanges {
         Comparator.comparingInt(Piece::index)
             .thenComparing(piece -> piece.request().span().start()));
     return again;
+  }
+
+  private static boolean fitOneBundle(List<List<Piece>> batches) {
+    // A batch without a thread would start only after another has been answered.
+    if (batches.size() == 1 || batches.size() > Fanout.THREADS_MAX) {
+      return false;
+    }
+    int requests = 0;
+    long bytes = 0;
+    for (List<Piece> batch : batches) {
+      for (Piece piece : batch) {
+        requests++;
+        bytes += Pieces.bytesOf(piece.request());
+        if (!piece.request().span().isPoint()
+            || requests > BUNDLED_REQUESTS_MAX
+            || bytes > BUNDLED_BYTES_MAX) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** Where to cut a batch that was refused as too large; 0 if it was not, or must stay whole. */

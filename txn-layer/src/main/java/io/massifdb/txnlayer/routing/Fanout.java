@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * them, and waits for all. Stateless.
  */
 public final class Fanout {
-  private static final int THREADS_MAX = 32;
+  static final int THREADS_MAX = 32;
 
   private final Scheduler scheduler;
 

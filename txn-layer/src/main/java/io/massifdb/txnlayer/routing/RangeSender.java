@@ -9,6 +9,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.KvSender;
@@ -181,7 +182,9 @@ public final class RangeSender implements KvSender {
     if (requests.size() == 1 && requests.getFirst().span().isPoint()) {
       Request single = requests.getFirst();
       SendOutcome outcome = sendToOneRange(transaction, requests, deadline, cancellation);
-      return List.of(new RoutedAnswer(0, single, toAnswers(outcome, 1).getFirst()));
+      Timestamp movedTo =
+          outcome instanceof SendOutcome.Answered answered ? answered.begin() : null;
+      return List.of(new RoutedAnswer(0, single, toAnswers(outcome, 1).getFirst(), movedTo));
     }
     Cancellation.enter(cancellation);
     try {

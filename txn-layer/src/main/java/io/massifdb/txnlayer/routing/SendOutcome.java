@@ -10,7 +10,7 @@ public sealed interface SendOutcome {
   /**
    * One answer per request. {@code afterLoss}: an earlier try of the same batch was lost and may
    * still be on its way: it could yet do what these answers say was not done. {@code begin}: what
-   * the range drew for a transaction that began with the batch.
+   * the range drew for a transaction that began with the batch, or whose S it has moved.
    */
   record Answered(List<Answer> answers, boolean afterLoss, @Nullable Timestamp begin)
       implements SendOutcome {}
