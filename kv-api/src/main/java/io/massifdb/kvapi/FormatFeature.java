@@ -80,6 +80,9 @@ public enum FormatFeature {
   /// A row that moves away from its key leaves a deletion under a reserved index id.
   MOVE_TRACES(11),
 
+  /// The catalog's entry for a dropped table ends in a mark.
+  MARKED_DROPPED_TABLES(11),
+
   /// A gateway announces its commits to the leaseholders, whose writers leave receipts.
   ANNOUNCED_COMMITS(11),
 

@@ -1,16 +1,20 @@
 package io.massifdb.simulation;
 
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.ReplicaStatus;
+import io.massifdb.rangestore.mvcc.StatisticsScan;
 import io.massifdb.rangestore.replica.RangeSize;
 import io.massifdb.testkit.MemoryEngine;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +36,7 @@ final class ReplicaComparison {
             first
                 .computeIfAbsent(status.descriptor().id(), _ -> new TreeMap<>())
                 .putIfAbsent(status.appliedIndex(), found);
-        String difference = other == null ? miscount(found) : difference(other, found);
+        String difference = other == null ? flaw(found) : difference(other, found);
         if (difference != null) {
           return difference;
         }
@@ -68,10 +72,31 @@ final class ReplicaComparison {
     return all.toString();
   }
 
-  /** Statistics that are not an estimate must equal a recount. */
-  private static @Nullable String miscount(Found found) {
+  /** Statistics that are not an estimate must equal a recount, and keys must be well formed. */
+  private static @Nullable String flaw(Found found) {
     String wrong = RangeSize.miscount(found.engine, found.status.descriptor().id());
+    if (wrong == null) {
+      wrong = prefixOfAnother(found);
+    }
     return wrong == null ? null : wrong + " on node " + found.machine;
+  }
+
+  /** A lookup can miss the versions of a key that is a prefix of another. */
+  private static @Nullable String prefixOfAnother(Found found) {
+    NavigableSet<Key> keys = new TreeSet<>();
+    try (StatisticsScan scan = new StatisticsScan(found.engine, found.status.descriptor().span())) {
+      for (Key key = scan.nextRow(); key != null; key = scan.nextRow()) {
+        keys.add(key);
+        scan.step();
+      }
+    }
+    for (Key key : keys) {
+      Key next = keys.higher(key);
+      if (next != null && KeySpan.prefix(key).contains(next)) {
+        return "key " + key + " is a prefix of " + next;
+      }
+    }
+    return null;
   }
 
   private static @Nullable String difference(Found one, Found other) {

@@ -3,6 +3,7 @@ package io.massifdb.ddl.job;
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.ddl.store.DroppedKeys;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Key;
@@ -27,7 +28,6 @@ import io.massifdb.txnlayer.TransactionCoordinator;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -130,7 +130,7 @@ public final class DroppedData implements AutoCloseable {
       if (kept == null || !gone.isBefore(Timestamp.min(oldest, now))) {
         continue;
       }
-      KeySpan span = spanOf(entry.key());
+      KeySpan span = DroppedKeys.spanOf(entry.key());
       if (!gone.isBefore(kept.oldest(span, settings.get(ttl)))
           || !clear(entry.key(), gone, hurried)) {
         waiting.add(new Waiting(span, gone));
@@ -143,14 +143,8 @@ public final class DroppedData implements AutoCloseable {
     return new Timestamp(seen.value() + Timestamp.ofMillis(catalogLease.toMillis()).value());
   }
 
-  private static KeySpan spanOf(Key entry) {
-    byte[] bytes = entry.bytes();
-    int skipped = CatalogKeys.DROPPED.length();
-    return KeySpan.prefix(new Key(Arrays.copyOfRange(bytes, skipped, bytes.length)));
-  }
-
   private boolean clear(Key entry, Timestamp gone, boolean hurried) {
-    KeySpan span = spanOf(entry);
+    KeySpan span = DroppedKeys.spanOf(entry);
     Request clear = new Request.Upkeep.ClearSpan(span, gone, hurried);
     boolean done =
         sender.sendAcross(null, List.of(clear), BUDGET, null).stream()

@@ -3,7 +3,7 @@ package io.massifdb.ddl.job;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.CatalogReader;
-import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.ddl.store.DroppedKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
@@ -84,6 +84,6 @@ public final class PendingLoads {
   }
 
   private static Key dropped(long tableId, int indexId) {
-    return Keys.append(CatalogKeys.DROPPED, KeyCodec.indexPrefix(tableId, indexId));
+    return DroppedKeys.ofIndex(tableId, indexId);
   }
 }

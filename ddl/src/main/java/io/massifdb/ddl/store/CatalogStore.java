@@ -263,7 +263,7 @@ public final class CatalogStore implements AutoCloseable {
       byte[] id = CatalogKeys.longBytes(transaction.id().begin().value());
       transaction.delete(Keys.append(CatalogKeys.ANCHORS, id), null);
     }
-    CatalogWriter.noteDropped(transaction, draft.catalog(), after);
+    CatalogWriter.noteDropped(transaction, draft.catalog(), after, formats.get());
     draft.change(after);
   }
 
@@ -302,7 +302,7 @@ public final class CatalogStore implements AutoCloseable {
       return Optional.empty();
     }
     FormatCheck.require(newest, after, formats.get());
-    CatalogWriter.noteDropped(transaction, newest, after);
+    CatalogWriter.noteDropped(transaction, newest, after, formats.get());
     return Optional.of(
         CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of(), formats.get()));
   }

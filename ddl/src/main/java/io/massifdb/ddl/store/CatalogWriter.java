@@ -13,7 +13,6 @@ import io.massifdb.ddl.job.DroppedPrefixes;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
@@ -28,9 +27,13 @@ final class CatalogWriter {
   private CatalogWriter() {}
 
   /** Hands the rows that the change leaves without a descriptor to the garbage collector. */
-  static void noteDropped(Transaction transaction, CatalogSnapshot before, CatalogSnapshot after) {
+  static void noteDropped(
+      Transaction transaction,
+      CatalogSnapshot before,
+      CatalogSnapshot after,
+      ClusterVersion format) {
     for (byte[] prefix : DroppedPrefixes.between(before, after)) {
-      transaction.put(Keys.append(CatalogKeys.DROPPED, prefix), new byte[0], null);
+      transaction.put(DroppedKeys.of(prefix, format::isActive), new byte[0], null);
     }
   }
 

@@ -17,10 +17,10 @@ import io.massifdb.ddl.backup.Manifest;
 import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.job.JobStatus;
 import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.ddl.store.DroppedKeys;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.archive.ArchiveException;
@@ -43,7 +43,6 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -432,7 +431,7 @@ class RestoreTest {
     Holds holds = node(0).services().history().holds();
     holds.all().forEach(hold -> holds.release(hold.name(), hold.owner()));
     for (Key table : tables) {
-      while (dropped().contains(Keys.append(CatalogKeys.DROPPED, table.bytes()))) {
+      while (dropped().contains(DroppedKeys.of(table.bytes(), _ -> true))) {
         node(0).droppedData().hurry();
         Thread.sleep(500);
       }
@@ -467,8 +466,7 @@ class RestoreTest {
       Set<Key> added = dropped();
       added.removeAll(dropped);
       assertThat(added).hasSize(1);
-      byte[] entry = added.iterator().next().bytes();
-      Key table = new Key(Arrays.copyOfRange(entry, CatalogKeys.DROPPED.length(), entry.length));
+      Key table = DroppedKeys.spanOf(added.iterator().next()).start();
       assertThat(keys(table)).as("what waits for its removal").hasSizeGreaterThanOrEqualTo(5000);
       tables.add(table);
     }

@@ -12,8 +12,8 @@ import io.massifdb.ddl.restore.Restoration;
 import io.massifdb.ddl.restore.Selection;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogDraft;
-import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.store.DroppedKeys;
 import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
@@ -142,13 +142,15 @@ final class Publishing {
               requireNonNull(pair.value()),
               null);
         });
-    drop(writer, ids.storageId(database.id()));
+    drop(services, writer, ids.storageId(database.id()));
   }
 
   /** Hands what lies under an id to the removal of dropped data. */
-  static void drop(Transaction writer, long storageId) {
+  static void drop(SqlServices services, Transaction writer, long storageId) {
     writer.put(
-        Keys.append(CatalogKeys.DROPPED, KeyCodec.tablePrefix(storageId)), new byte[0], null);
+        DroppedKeys.of(KeyCodec.tablePrefix(storageId), services.settings()::isActive),
+        new byte[0],
+        null);
   }
 
   static void forEach(Transaction transaction, ScanSpec spec, Consumer<KeyValue> action) {

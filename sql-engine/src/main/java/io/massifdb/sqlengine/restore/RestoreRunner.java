@@ -171,7 +171,7 @@ public final class RestoreRunner implements JobRunner {
     try {
       writer.beginStatement();
       run.fence(writer);
-      details.storageIds().forEach(id -> Publishing.drop(writer, id));
+      details.storageIds().forEach(id -> Publishing.drop(services, writer, id));
       writer.commit();
     } finally {
       writer.rollback();

@@ -1,0 +1,44 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import java.util.Arrays;
+import java.util.function.Predicate;
+
+/// The keys of the entries that name dropped tables and indexes.
+///
+/// No versioned key may be a prefix of another, but a table's prefix is one of its indexes'
+/// prefixes. So the entry of a table ends in a byte with which no index id begins.
+public final class DroppedKeys {
+  private static final byte WHOLE_TABLE = (byte) 0xFF;
+
+  private DroppedKeys() {}
+
+  public static Key ofIndex(long tableId, long indexId) {
+    return Keys.append(CatalogKeys.DROPPED, KeyCodec.indexPrefix(tableId, indexId));
+  }
+
+  /// Returns the key for the prefix of a table or of an index.
+  public static Key of(byte[] prefix, Predicate<FormatFeature> isActive) {
+    Key entry = Keys.append(CatalogKeys.DROPPED, prefix);
+    return prefix.length == tablePrefix(prefix).length
+            && isActive.test(FormatFeature.MARKED_DROPPED_TABLES)
+        ? Keys.append(entry, new byte[] {WHOLE_TABLE})
+        : entry;
+  }
+
+  /// Returns the rows that an entry of any format version names.
+  public static KeySpan spanOf(Key entry) {
+    byte[] prefix = Arrays.copyOfRange(entry.bytes(), CatalogKeys.DROPPED.length(), entry.length());
+    byte[] table = tablePrefix(prefix);
+    boolean marked = prefix.length > table.length && prefix[table.length] == WHOLE_TABLE;
+    return KeySpan.prefix(new Key(marked ? table : prefix));
+  }
+
+  private static byte[] tablePrefix(byte[] prefix) {
+    return KeyCodec.tablePrefix(KeyCodec.tableId(prefix));
+  }
+}
