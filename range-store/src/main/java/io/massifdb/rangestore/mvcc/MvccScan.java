@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -69,7 +70,7 @@ public final class MvccScan {
       @Nullable TransactionId own,
       int readSequence,
       List<KeyValue> overlay,
-      Predicate<Intent> conflicting,
+      BiPredicate<Key, Intent> conflicting,
       Function<Intent, Intent.@Nullable Provisional> committed,
       Predicate<Key> skipped) {
     public Spec(
@@ -81,7 +82,16 @@ public final class MvccScan {
         List<KeyValue> overlay,
         Predicate<Intent> conflicting,
         Predicate<Key> skipped) {
-      this(spans, reverse, at, own, readSequence, overlay, conflicting, _ -> null, skipped);
+      this(
+          spans,
+          reverse,
+          at,
+          own,
+          readSequence,
+          overlay,
+          (_, intent) -> conflicting.test(intent),
+          _ -> null,
+          skipped);
     }
 
     public Spec(
@@ -204,7 +214,7 @@ public final class MvccScan {
       value = intent.visible(spec.readSequence());
     } else if (spec.skipped().test(key)) {
       return;
-    } else if (spec.conflicting().test(intent)) {
+    } else if (spec.conflicting().test(key, intent)) {
       conflicts.put(key, intent);
       return;
     } else {

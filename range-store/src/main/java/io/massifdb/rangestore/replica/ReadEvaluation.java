@@ -26,6 +26,8 @@ import io.massifdb.rangestore.mvcc.MvccScan;
 import io.massifdb.rangestore.mvcc.RowCache;
 import io.massifdb.rangestore.mvcc.Version;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +144,7 @@ final class ReadEvaluation {
             turn.own(),
             turn.header().readSequence(),
             scan.overlay(),
-            intent -> blocks(turn, intent, scan.lock()),
+            (key, intent) -> blocks(turn, intent, lockAt(turn, scan, key, intent)),
             intent -> turn.attempt.committedValue(intent, at),
             skipped);
     ScanOutput output = ScanOutput.of(scan, programs, clock::monotonicNanos);
@@ -158,7 +160,7 @@ final class ReadEvaluation {
       return turn.discard(new Answer.ProgramFailed(failure.error()));
     }
     if (!outcome.conflicts().isEmpty()) {
-      return turn.conflict(conflict(turn, outcome.conflicts(), scan.lock(), scan.waitPolicy()));
+      return turn.conflict(conflict(turn, scan, outcome.conflicts()));
     }
     note(turn, scan, outcome.resume());
     if (turn.isBelowGcThreshold(at)) {
@@ -178,6 +180,37 @@ final class ReadEvaluation {
           : answer;
     } catch (ScanEvaluator.ProgramFailure failure) {
       return turn.discard(new Answer.ProgramFailed(failure.error()));
+    }
+  }
+
+  /**
+   * The lock that a scan wants at a key with a foreign intent. It passes a row that it does not
+   * select as a plain read does, or it would wait for every large transaction in its span.
+   */
+  private LockStrength lockAt(Turn turn, Request.Scan scan, Key key, Intent intent) {
+    boolean wouldWait =
+        scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
+            && scan.lock() != LockStrength.SPECULATIVE
+            && waitsFor(intent, scan.lock())
+            && turn.attempt.isLive(intent, turn.own());
+    return wouldWait && !maySelect(turn, scan, key) ? LockStrength.NONE : scan.lock();
+  }
+
+  private boolean maySelect(Turn turn, Request.Scan scan, Key key) {
+    if (Collections.binarySearch(
+            scan.overlay(), new KeyValue(key, null), Comparator.comparing(KeyValue::key))
+        >= 0) {
+      return true;
+    }
+    Version version = turn.reader.newestAtOrBelow(key, turn.readTimestamp());
+    byte[] value = version == null ? null : version.value();
+    byte[] program = scan.program();
+    try {
+      return value != null
+          && (program == null || programs.begin(program, 1, true).accept(key.bytes(), value));
+    } catch (ScanEvaluator.ProgramFailure _) {
+      // The scan reports the failure if it gets as far as this row.
+      return true;
     }
   }
 
@@ -271,6 +304,19 @@ final class ReadEvaluation {
         ? conflict(
             turn, Map.of(get.key(), intent), lock, passes ? WaitPolicy.WAIT : get.waitPolicy())
         : null;
+  }
+
+  private Turn.Conflict conflict(Turn turn, Request.Scan scan, Map<Key, Intent> intents) {
+    // The first intent decides how to wait, since the scan may reach its limit before the others.
+    Map.Entry<Key, Intent> first = intents.entrySet().iterator().next();
+    LockStrength lock = lockAt(turn, scan, first.getKey(), first.getValue());
+    Map<Key, Intent> alike = new LinkedHashMap<>(intents);
+    alike
+        .entrySet()
+        .removeIf(it ->
+            !it.getKey().equals(first.getKey())
+                && lockAt(turn, scan, it.getKey(), it.getValue()) != lock);
+    return conflict(turn, alike, lock, lock == scan.lock() ? scan.waitPolicy() : WaitPolicy.WAIT);
   }
 
   private static Turn.Conflict conflict(

@@ -66,6 +66,7 @@ class ReadCommittedTest {
           connection,
           "CREATE TABLE t (id int PRIMARY KEY, code int UNIQUE, kind int, n int)",
           "CREATE INDEX ON t (kind)",
+          "CREATE TABLE ballast (text text)",
           "ALTER TABLE t SPLIT AT VALUES (3)",
           "CREATE TABLE child (id int PRIMARY KEY, ref int REFERENCES t ON DELETE CASCADE ON UPDATE"
               + " CASCADE, n int)");
