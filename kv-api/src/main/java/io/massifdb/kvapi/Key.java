@@ -83,7 +83,12 @@ public record Key(byte[] bytes) implements Comparable<Key> {
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(bytes);
+    // The factor exceeds the range of a byte. With the usual 31, many consecutive ids collide.
+    int hash = 1;
+    for (byte part : bytes) {
+      hash = 257 * hash + (part & 0xFF);
+    }
+    return hash;
   }
 
   @Override
