@@ -6,6 +6,7 @@ import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.RowMoves;
 import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
@@ -230,7 +231,7 @@ public record TransactionAccess(
   @Override
   public @Nullable Key insert(List<KeyValue> entries) {
     if (!checksAtCommit) {
-      List<Key> keys = entries.stream().map(KeyValue::key).toList();
+      List<Key> keys = Each.map(entries, KeyValue::key);
       List<byte @Nullable []> present =
           isReadCommitted() ? claims().claim(keys, WaitPolicy.WAIT) : check(keys, Locking.TO_WRITE);
       for (int i = 0; i < keys.size(); i++) {

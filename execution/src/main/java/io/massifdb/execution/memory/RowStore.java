@@ -45,11 +45,7 @@ public final class RowStore implements AutoCloseable {
 
   public void append(Batch batch) {
     for (int c = 0; c < columns.length; c++) {
-      Vector from = batch.column(c);
-      Vector to = columns[c];
-      for (int i = 0; i < batch.size(); i++) {
-        to.appendFrom(from, batch.row(i));
-      }
+      columns[c].appendFrom(batch.column(c), batch.selection(), 0, batch.size());
     }
     rows += batch.size();
     account();
@@ -123,10 +119,7 @@ public final class RowStore implements AutoCloseable {
     int count = Math.min(Batch.CAPACITY, end - from);
     Vector[] copies = Batch.vectors(types, count);
     for (int c = 0; c < copies.length; c++) {
-      copies[c].resize(count);
-      for (int i = 0; i < count; i++) {
-        copies[c].copyFrom(columns[c], order == null ? from + i : order[from + i], i);
-      }
+      copies[c].appendFrom(columns[c], order, from, from + count);
     }
     return new Batch(count, copies);
   }
@@ -138,9 +131,7 @@ public final class RowStore implements AutoCloseable {
     } else if (row > 0) {
       Vector[] kept = Batch.vectors(types, rows - row);
       for (int c = 0; c < columns.length; c++) {
-        for (int i = row; i < rows; i++) {
-          kept[c].appendFrom(columns[c], i);
-        }
+        kept[c].appendFrom(columns[c], null, row, rows);
       }
       System.arraycopy(kept, 0, columns, 0, kept.length);
       rows -= row;

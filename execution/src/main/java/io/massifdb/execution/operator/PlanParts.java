@@ -25,7 +25,8 @@ public final class PlanParts {
 
   private final int capacity;
 
-  /// Of two parts that are added at once, one may be lost. A later run adds it again.
+  /// Replaced without a lock. If two sessions each add a part at the same time, one list overwrites
+  /// the other. That is harmless, because a later run derives the missing part again.
   private volatile List<Kept> kept = List.of();
 
   private volatile boolean hasRun;

@@ -22,9 +22,11 @@ import java.util.List;
 ///   numeric and object vectors: the values of the rows that are not NULL
 /// ```
 ///
-/// The value of a NULL row is zero or empty.
+/// The value of a NULL row is zero or empty. A decoded batch points into its bytes, which must not
+/// change afterwards.
 public final class BatchCodec {
   private static final int VERSION = 1;
+  private static final int NO_NULLS = -1;
 
   private BatchCodec() {}
 
@@ -100,19 +102,29 @@ public final class BatchCodec {
     }
     Vector[] columns = new Vector[types.size()];
     for (int c = 0; c < columns.length; c++) {
-      Vector column = Vector.create(types.get(c), rows);
-      column.resize(rows);
-      readNulls(in, column);
-      switch (column) {
-        case LongVector vector -> readLongs(in, vector);
-        case DoubleVector vector -> readDoubles(in, vector);
-        case BytesVector vector -> readBytes(in, vector);
-        case NumericVector vector -> readNumerics(in, vector);
-        case ObjectVector vector -> readObjects(in, vector);
-      }
-      columns[c] = column;
+      columns[c] = readColumn(in, types.get(c), rows);
     }
     return new Batch(rows, columns);
+  }
+
+  private static Vector readColumn(ByteReader in, SqlType type, int rows) {
+    int nulls = in.readByte() == 0 ? NO_NULLS : in.skip((rows + 7) >> 3);
+    Vector column =
+        type.kind().representation() == TypeKind.Representation.BYTES
+            ? readBytes(in, type, rows)
+            : Vector.create(type, rows);
+    column.resize(rows);
+    if (nulls != NO_NULLS) {
+      setNulls(in.buffer(), nulls, column);
+    }
+    switch (column) {
+      case LongVector vector -> readLongs(in, vector);
+      case DoubleVector vector -> readDoubles(in, vector);
+      case BytesVector _ -> {}
+      case NumericVector vector -> readNumerics(in, vector);
+      case ObjectVector vector -> readObjects(in, vector);
+    }
+    return column;
   }
 
   private static void writeNulls(ByteWriter out, Batch batch, Vector column) {
@@ -129,13 +141,9 @@ public final class BatchCodec {
     }
   }
 
-  private static void readNulls(ByteReader in, Vector column) {
-    if (in.readByte() == 0) {
-      return;
-    }
-    int start = in.skip((column.size() + 7) >> 3);
+  private static void setNulls(byte[] bits, int start, Vector column) {
     for (int row = 0; row < column.size(); row++) {
-      if ((in.buffer()[start + (row >> 3)] & (1 << (row & 7))) != 0) {
+      if ((bits[start + (row >> 3)] & (1 << (row & 7))) != 0) {
         column.setNull(row);
       }
     }
@@ -201,21 +209,17 @@ public final class BatchCodec {
     }
   }
 
-  private static void readBytes(ByteReader in, BytesVector vector) {
-    int[] lengths = new int[vector.size()];
-    long total = 0;
-    for (int row = 0; row < lengths.length; row++) {
-      lengths[row] = in.readCount();
-      total += lengths[row];
+  private static BytesVector readBytes(ByteReader in, SqlType type, int rows) {
+    int[] ends = new int[rows];
+    for (int row = 0; row < rows; row++) {
+      ends[row] = in.readCount();
     }
-    if (total > in.remaining()) {
-      throw ByteReader.corrupted();
+    int[] starts = new int[rows];
+    for (int row = 0; row < rows; row++) {
+      starts[row] = in.skip(ends[row]);
+      ends[row] += starts[row];
     }
-    vector.reserveBytes((int) total);
-    for (int row = 0; row < lengths.length; row++) {
-      int at = in.skip(lengths[row]);
-      vector.setBytes(row, in.buffer(), at, at + lengths[row]);
-    }
+    return BytesVector.over(type, in.buffer(), starts, ends);
   }
 
   private static void writeNumerics(ByteWriter out, Batch batch, NumericVector vector) {

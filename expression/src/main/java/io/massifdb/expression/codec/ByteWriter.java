@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /// Growing buffer of bytes, big-endian.
 public final class ByteWriter {
@@ -30,6 +31,17 @@ public final class ByteWriter {
 
   public byte[] toBytes() {
     return Arrays.copyOf(buffer, size);
+  }
+
+  /// The bytes of all, one behind the other.
+  public static byte[] join(List<ByteWriter> parts) {
+    int size = 0;
+    for (ByteWriter part : parts) {
+      size = Math.addExact(size, part.size);
+    }
+    ByteWriter all = new ByteWriter(size);
+    parts.forEach(part -> all.writeBytes(part.buffer, 0, part.size));
+    return all.buffer;
   }
 
   void need(int count) {

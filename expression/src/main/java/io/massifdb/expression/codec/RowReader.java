@@ -92,11 +92,32 @@ public final class RowReader {
 
   /// Sets the places in a vector that rows with these numbers have, from one of the wanted columns.
   void readColumn(int which, byte[][] rows, int[] numbers, int count, Vector vector) {
+    if (count > 1 && widths[which] == 0 && vector instanceof BytesVector values) {
+      values.expectBytes(lengthOf(which, rows, numbers, count));
+    }
     for (int i = 0; i < count; i++) {
       int at = numbers[i];
       open(rows[at]);
       set(rows[at], which, vector, at);
     }
+  }
+
+  /// The bytes that these rows store for a column of variable width.
+  private long lengthOf(int which, byte[][] rows, int[] numbers, int count) {
+    int place = places[which];
+    long length = 0;
+    for (int i = 0; i < count; i++) {
+      byte[] row = rows[numbers[i]];
+      open(row);
+      if (wanted[which] < columns) {
+        length += end(row, ends, place, endWidth) - start(row, place);
+      }
+    }
+    return length;
+  }
+
+  private int start(byte[] row, int place) {
+    return place == 0 ? 0 : end(row, ends, place - 1, endWidth);
   }
 
   private void open(byte[] row) {
@@ -135,7 +156,7 @@ public final class RowReader {
       setFixed(row, fixed + places[which], widths[which], vector, at);
     } else {
       int place = places[which];
-      int start = place == 0 ? 0 : end(row, ends, place - 1, endWidth);
+      int start = start(row, place);
       int end = end(row, ends, place, endWidth);
       setVariable(row, bytes + start, bytes + end, vector, at);
     }

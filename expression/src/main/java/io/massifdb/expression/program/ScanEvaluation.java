@@ -14,6 +14,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.port.RowBlock;
 import io.massifdb.kvapi.port.ScanEvaluator;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,10 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
   private final long rowLimit;
   private final CompiledExpression[] projections;
   private final EntryBatch batch;
-  private final ByteWriter output = new ByteWriter(0);
+
+  /// Kept apart until the end, since one growing buffer would copy the early ones many times.
+  private final List<ByteWriter> frames = new ArrayList<>(2);
+
   private final boolean filters;
 
   /// Null when rows are tested in batches, or not at all.
@@ -36,6 +40,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
 
   private final boolean rowByRow;
   private long batchBytes;
+  private long frameBytes;
   private long rows;
 
   ScanEvaluation(ScanProgram program, long rowLimit, boolean rowByRow) {
@@ -145,7 +150,10 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
   }
 
   private void write(Batch rows) {
-    BatchCodec.writeFrame(output, rows);
+    ByteWriter frame = new ByteWriter(0);
+    BatchCodec.writeFrame(frame, rows);
+    frames.add(frame);
+    frameBytes += frame.size();
   }
 
   private Batch projected(Batch passed) {
@@ -171,7 +179,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
     }
     // Nobody knows how many rows of a batch will pass that is still to be tested.
     boolean tested = !filters || rowByRow;
-    return output.size() + (tested ? batchBytes : 0);
+    return frameBytes + (tested ? batchBytes : 0);
   }
 
   @Override
@@ -181,7 +189,7 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
       if (groups != null) {
         groups.batches().forEach(this::write);
       }
-      return output.toBytes();
+      return ByteWriter.join(frames);
     } catch (SqlException exception) {
       throw SqlFailures.toProgramFailure(exception);
     }

@@ -94,10 +94,7 @@ public final class Batch {
     Vector[] copies = new Vector[columns.length];
     for (int c = 0; c < copies.length; c++) {
       Vector copy = Vector.create(columns[c].type(), size);
-      copy.resize(size);
-      for (int i = 0; i < size; i++) {
-        copy.copyFrom(columns[c], rows[i], i);
-      }
+      copy.appendFrom(columns[c], rows, 0, size);
       copies[c] = copy;
     }
     return new Batch(size, copies);

@@ -6,19 +6,42 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Values of variable length in one buffer: text as UTF-8, bytea as is, uuid as 16 bytes.
 public final class BytesVector extends Vector {
+  private static final int EXPECTED_BYTES_MAX = 1 << 20;
+
   private byte[] data;
   private int used;
   private int[] starts;
   private int[] ends;
+
+  /// Whether [#data] belongs to someone else, so that it must not be written to.
+  private boolean borrowed;
 
   public BytesVector(SqlType type, int capacity) {
     super(type, capacity);
     this.data = new byte[Math.max(16, capacity * 8)];
     this.starts = new int[capacity];
     this.ends = new int[capacity];
+  }
+
+  private BytesVector(SqlType type, byte[] buffer, int[] starts, int[] ends) {
+    super(type, starts.length);
+    this.data = buffer;
+    this.starts = starts;
+    this.ends = ends;
+    this.borrowed = true;
+  }
+
+  /// A vector of values that stay where they are, in a buffer that nobody changes any more. It
+  /// takes over `starts` and `ends`, and copies the buffer before it writes a value.
+  public static BytesVector over(SqlType type, byte[] buffer, int[] starts, int[] ends) {
+    BytesVector vector = new BytesVector(type, buffer, starts, ends);
+    vector.resize(starts.length);
+    vector.used = buffer.length;
+    return vector;
   }
 
   /// The buffer that [#start] and [#end] point into; it moves when values are added.
@@ -59,12 +82,19 @@ public final class BytesVector extends Vector {
   }
 
   /// Makes room for values of so many more bytes.
-  public void reserveBytes(int length) {
+  private void reserveBytes(int length) {
     if (data.length - used < length) {
       int capacity = Math.max(Math.addExact(used, length), data.length * 2);
       Headroom.require(capacity);
       data = Arrays.copyOf(data, capacity);
+      borrowed = false;
     }
+  }
+
+  /// A hint that values of so many bytes follow, so that the buffer grows once for all of them.
+  /// Beyond a limit it grows as they come.
+  public void expectBytes(long length) {
+    reserveBytes(Math.clamp(length, 0, EXPECTED_BYTES_MAX));
   }
 
   public void setBytes(int row, byte[] source, int from, int to) {
@@ -117,6 +147,10 @@ public final class BytesVector extends Vector {
   @Override
   public void clear() {
     super.clear();
+    if (borrowed) {
+      data = new byte[0];
+      borrowed = false;
+    }
     used = 0;
   }
 
@@ -148,6 +182,18 @@ public final class BytesVector extends Vector {
   }
 
   @Override
+  void expect(Vector source, int @Nullable [] rows, int from, int to) {
+    if (source instanceof BytesVector values) {
+      long bytes = 0;
+      for (int i = from; i < to; i++) {
+        int row = rows == null ? i : rows[i];
+        bytes += values.isNull(row) ? 0 : values.length(row);
+      }
+      expectBytes(bytes);
+    }
+  }
+
+  @Override
   void copyValue(Vector source, int sourceRow, int row) {
     BytesVector from = (BytesVector) source;
     setBytes(row, from.data, from.starts[sourceRow], from.ends[sourceRow]);
@@ -155,6 +201,15 @@ public final class BytesVector extends Vector {
 
   @Override
   public long memoryBytes() {
-    return data.length + starts.length * 8L + nullBytes();
+    return (borrowed ? valueBytes() : data.length) + starts.length * 8L + nullBytes();
+  }
+
+  /// The other columns of a batch count their own parts of a borrowed buffer.
+  private long valueBytes() {
+    long bytes = 0;
+    for (int row = 0; row < size(); row++) {
+      bytes += length(row);
+    }
+    return bytes;
   }
 }

@@ -128,6 +128,21 @@ public abstract sealed class Vector
     copyFrom(source, row, size - 1);
   }
 
+  /// Appends the rows that `rows` lists from `from` to `to`, exclusively.
+  ///
+  /// @param rows null stands for all rows in their order
+  public final void appendFrom(Vector source, int @Nullable [] rows, int from, int to) {
+    int at = size;
+    resize(at + to - from);
+    expect(source, rows, from, to);
+    for (int i = from; i < to; i++) {
+      copyFrom(source, rows == null ? i : rows[i], at++);
+    }
+  }
+
+  /// Makes room for the values of these rows, if their width varies.
+  void expect(Vector source, int @Nullable [] rows, int from, int to) {}
+
   /// Sets a row from a row of another vector of the same representation.
   public final void copyFrom(Vector source, int sourceRow, int row) {
     if (source.isNull(sourceRow)) {

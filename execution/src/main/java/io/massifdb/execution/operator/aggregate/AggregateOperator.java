@@ -1,12 +1,12 @@
 package io.massifdb.execution.operator.aggregate;
 
 import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpillReader;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -74,8 +74,9 @@ public final class AggregateOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
-    BatchBuilder builder = new BatchBuilder(plan.types());
-    while (!builder.isFull()) {
+    Vector[] results = Batch.vectors(plan.types(), 1);
+    int rows = 0;
+    while (rows < Batch.CAPACITY) {
       Grouping grouping = groupings.peekFirst();
       if (grouping == null) {
         Waiting partition = waiting.pollFirst();
@@ -88,10 +89,13 @@ public final class AggregateOperator implements Operator {
         grouping.close();
         next = 0;
       } else {
-        builder.appendDatums(grouping.result(next++));
+        int count = Math.min(grouping.size() - next, Batch.CAPACITY - rows);
+        grouping.appendResults(next, next + count, results);
+        next += count;
+        rows += count;
       }
     }
-    return builder.takeIfAny();
+    return rows == 0 ? null : new Batch(rows, results);
   }
 
   private void aggregate(Waiting partition) {

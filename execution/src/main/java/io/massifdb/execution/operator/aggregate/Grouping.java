@@ -170,18 +170,28 @@ final class Grouping implements AutoCloseable {
     return keys.size();
   }
 
-  @Nullable Object[] result(int group) {
-    @Nullable Object[] row = new @Nullable Object[plan.columns().size()];
-    for (int i = 0; i < columns.length; i++) {
-      row[set.get(i)] = groups.columns()[i].get(group);
+  /// Appends the rows of the groups `from` to `to`, exclusively.
+  void appendResults(int from, int to, Vector[] results) {
+    int keyCount = plan.groups().size();
+    for (int place = 0; place < keyCount; place++) {
+      int column = set.indexOf(place);
+      if (column >= 0) {
+        results[place].appendFrom(groups.columns()[column], null, from, to);
+      } else {
+        for (int group = from; group < to; group++) {
+          results[place].appendNull();
+        }
+      }
     }
-    int place = plan.groups().size();
-    for (int i = 0; i < calls.size(); i++) {
-      AggregateCall call = plan.calls().get(i);
-      row[place++] =
-          GroupingMark.isOne(call) ? GroupingMark.of(call, setColumns) : calls.get(i).result(group);
+    for (int group = from; group < to; group++) {
+      for (int i = 0; i < calls.size(); i++) {
+        AggregateCall call = plan.calls().get(i);
+        results[keyCount + i].append(
+            GroupingMark.isOne(call)
+                ? GroupingMark.of(call, setColumns)
+                : calls.get(i).result(group));
+      }
     }
-    return row;
   }
 
   @Override
