@@ -139,13 +139,6 @@ measure() { # TABLE ROWS
   done
 }
 
-# Nothing of it is needed again, so the leases are not handed over.
-stop() {
-  kill -KILL "${nodes[@]}"
-  wait "${nodes[@]}" 2>/dev/null || true
-  pids=()
-}
-
 # After each line, so that a run that is cut short leaves what it has.
 write() {
   {
@@ -178,6 +171,6 @@ for size in $sizes; do
     load large $((10 * rows))
     measure large $((10 * rows))
   fi
-  stop
+  massif_kill
 done
 say "wrote $out"

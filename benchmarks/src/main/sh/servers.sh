@@ -7,6 +7,8 @@ postgres_bin=${POSTGRES_BIN:-/usr/lib/postgresql/15/bin}
 work=$(mktemp -d "${TMPDIR:-/tmp}/massif-compare.XXXXXX")
 chmod 755 "$work"
 pids=()
+# They are removed when the nodes have ended.
+empty_directories=()
 
 as_postgres() { # COMMAND...
   if [ "$(id -u)" = 0 ]; then
@@ -22,7 +24,8 @@ cleanup() {
   for directory in "$work"/pg*; do
     [ ! -f "$directory/postmaster.pid" ] || as_postgres "$postgres_bin/pg_ctl" -D "$directory" -m immediate stop >/dev/null 2>&1 || true
   done
-  for pid in "${pids[@]}"; do { kill -9 "$pid" && wait "$pid"; } 2>/dev/null || true; done
+  massif_kill
+  for directory in "${empty_directories[@]}"; do rmdir "$directory" || true; done
   [ "$status" = 0 ] || tail -n 5 "$work"/*.log 2>/dev/null || true
   rm -rf "$work"
   exit "$status"
@@ -123,11 +126,16 @@ massif_restart() {
 massif_launch() {
   local i
   for i in "${!node_options[@]}"; do
-    : >"$work/massif$i.log"
-    # shellcheck disable=SC2086  # a list of options
-    "$massif" start --data "$work/massif$i" ${node_options[i]} ${start_options:-} --insecure >>"$work/massif$i.log" 2>&1 &
+    massif_launch_node "$i"
     pids+=($!)
   done
+}
+
+massif_launch_node() { # INDEX
+  local i=$1
+  : >"$work/massif$i.log"
+  # shellcheck disable=SC2086  # a list of options
+  "$massif" start --data "$work/massif$i" ${node_options[i]} ${start_options:-} --insecure >>"$work/massif$i.log" 2>&1 &
 }
 
 massif_await() {
@@ -143,6 +151,13 @@ massif_await() {
 massif_stop() {
   for pid in "${pids[@]}"; do kill -TERM "$pid" 2>/dev/null || true; done
   wait "${pids[@]}" 2>/dev/null || true
+  pids=()
+}
+
+# For nodes whose data nobody needs again, so they do not hand over their leases.
+massif_kill() {
+  local pid
+  for pid in "${pids[@]}"; do { kill -9 "$pid" && wait "$pid"; } 2>/dev/null || true; done
   pids=()
 }
 
