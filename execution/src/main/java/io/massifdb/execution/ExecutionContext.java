@@ -146,4 +146,21 @@ public record ExecutionContext(
         partitions,
         parts);
   }
+
+  /// For a plan that runs only once, whose parts must not take the places of those that are kept.
+  public ExecutionContext withoutParts() {
+    return new ExecutionContext(
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        references,
+        order,
+        partitions,
+        PlanParts.NONE);
+  }
 }

@@ -26,7 +26,7 @@ class RepeatedStatementsTest {
   }
 
   @Test
-  void aBatchBuildsItsOperatorsOnce() throws SQLException {
+  void aBatchRunsAsOneVector() throws SQLException {
     try (Connection connection = connect();
         PreparedStatement insert =
             connection.prepareStatement("INSERT INTO batched VALUES (?, 1, ?)")) {
@@ -40,7 +40,7 @@ class RepeatedStatementsTest {
             }
             insert.executeBatch();
           });
-      assertThat(bytes / 100).isLessThan(12_500);
+      assertThat(bytes / 100).isLessThan(9_500);
     }
   }
 

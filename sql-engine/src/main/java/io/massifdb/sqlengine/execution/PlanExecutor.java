@@ -228,6 +228,25 @@ public final class PlanExecutor {
     return Executor.execute(plan.plan(), context(plan, evaluation, null, false), rows);
   }
 
+  /** Checks the rights for an INSERT that is postponed, and locks its table. */
+  public void admitPostponed(PlannedStatement plan) {
+    requireRights(plan);
+    requireWritable(plan);
+    session.statement().runs(plan.plan());
+    transaction.locks().require(plan);
+  }
+
+  /** Records the writes and checks of an INSERT that stands for many runs of the plan. */
+  public void recordTogether(
+      PlannedStatement plan, PhysicalPlan.Insert all, PostponedWrites writes) {
+    try (ResultCursor cursor =
+        Executor.execute(
+            all,
+            context(plan, evaluation(List.of()), null, false).withData(writes).withoutParts())) {
+      cursor.drain();
+    }
+  }
+
   /**
    * Opens an INSERT whose writes and checks are only recorded.
    *
@@ -238,10 +257,6 @@ public final class PlanExecutor {
       EvaluationContext evaluation,
       PostponedWrites writes,
       @Nullable ResultCursor previous) {
-    requireRights(plan);
-    requireWritable(plan);
-    session.statement().runs(plan.plan());
-    transaction.locks().require(plan);
     return previous != null
         ? previous.again(evaluation)
         : Executor.execute(plan.plan(), context(plan, evaluation, null, false).withData(writes));

@@ -121,7 +121,9 @@ public final class ExtendedQueries {
             message.parameters(), message.parameterFormats(), types, writer.encoding(), evaluation);
     portals.put(
         message.portal(),
-        new Portal(statement, values, message.resultFormats()).createdAt(services.nowMicros()));
+        new Portal(statement, values, message.resultFormats())
+            .createdAt(services.nowMicros())
+            .boundFrom(message.parameters()));
   }
 
   private PreparedStatement statement(String name) {

@@ -1,15 +1,17 @@
 package io.massifdb.sqlengine.prepared;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.TransactionAccess;
-import io.massifdb.execution.write.PipelinedPlans;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.PostponedWrites;
 import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.ResultEncoder;
@@ -17,6 +19,7 @@ import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,10 +32,14 @@ import org.jspecify.annotations.Nullable;
  * they are <em>settled</em>: all their keys are read in one round, then each is applied in its
  * turn. If one fails, its answers and all later ones are taken back, so the client gets the error
  * at that statement.
+ *
+ * <p>Repeats of the last INSERT only keep their parameters, and are computed and applied as one
+ * vector. If that would fail or wait, they are taken one by one after all.
  */
 final class PostponedInserts {
   private static final int KEYS_MAX = 4_096;
   private static final long BYTES_MAX = 1 << 20;
+  private static final int VECTOR_ROWS_MIN = 2;
 
   private final MessageWriter writer;
   private final SessionTransaction transaction;
@@ -43,10 +50,14 @@ final class PostponedInserts {
   private int keys;
   private long bytes;
   private boolean beganTransaction;
-  private @Nullable Operators last;
 
-  /** The operators of a statement that succeeded, for the next one if it has the same plan. */
-  private record Operators(PlannedStatement plan, ResultCursor cursor, PostponedWrites recorder) {}
+  /** A repeat has failed, so no commit will check the keys of the statements before it. */
+  private boolean hasFailed;
+
+  private @Nullable InsertRuns last;
+
+  /** The runs of {@code last} that follow all of {@code inserts}, and are not computed yet. */
+  private final List<Repeat> repeats = new ArrayList<>();
 
   /** The statement that an error belongs to; past the last one if it belongs to none. */
   private int current;
@@ -55,12 +66,11 @@ final class PostponedInserts {
    * @param mark where its answers begin
    * @param unnamed the unnamed prepared statement at its time
    */
-  private record Postponed(
-      String sql,
-      long mark,
-      @Nullable PreparedStatement unnamed,
-      PostponedWrites writes,
-      ReferenceEvents references) {}
+  private record Place(String sql, long mark, @Nullable PreparedStatement unnamed) {}
+
+  private record Postponed(Place place, PostponedWrites writes, ReferenceEvents references) {}
+
+  private record Repeat(Place place, List<@Nullable Object> parameters) {}
 
   PostponedInserts(
       MessageWriter writer,
@@ -79,9 +89,14 @@ final class PostponedInserts {
     return inserts.isEmpty();
   }
 
+  private int size() {
+    return inserts.size() + repeats.size();
+  }
+
   boolean isFull() {
     return !isEmpty()
-        && (keys >= KEYS_MAX || bytes + writer.mark() - inserts.getFirst().mark() >= BYTES_MAX);
+        && (keys >= KEYS_MAX
+            || bytes + writer.mark() - inserts.getFirst().place().mark() >= BYTES_MAX);
   }
 
   /**
@@ -89,27 +104,42 @@ final class PostponedInserts {
    *
    * @param begins the statement opened an implicit transaction
    */
-  @SuppressWarnings("ReferenceEquality")
   void add(Portal portal, PlannedStatement plan, boolean begins) {
-
-    long mark = writer.mark();
-    PostponedWrites writes = new PostponedWrites(executor.usage(), executor.journal());
-    EvaluationContext evaluation = executor.evaluation(portal.parameters());
-    Operators kept = last != null && last.plan() == plan ? last : null;
-    last = null;
-    PostponedWrites recorder =
-        kept == null ? new PostponedWrites(executor.usage(), executor.journal()) : kept.recorder();
-    ResultCursor cursor =
-        executor.openPostponed(plan, evaluation, recorder, kept == null ? null : kept.cursor());
-    portal.open(cursor);
-    writer.retain(true);
-    // First: should it fail, a duplicate among the rows before is still the error to report.
+    executor.admitPostponed(plan);
     if (isEmpty()) {
       beganTransaction = begins;
     }
-    inserts.add(
-        new Postponed(
-            portal.statement().sql(), mark, statements.get(""), writes, cursor.references()));
+    Place place = new Place(portal.statement().sql(), writer.mark(), statements.get(""));
+    InsertRuns runs = last != null && last.continuesWith(plan) ? last : null;
+    if (runs != null && runs.formsVectors()) {
+      repeat(portal, place, runs);
+    } else {
+      computeRepeats();
+      compute(portal, plan, place, runs == null ? new InsertRuns(executor, plan) : runs);
+    }
+    portal.finish();
+    if (transaction.inBlock()) {
+      transaction.seen();
+    }
+  }
+
+  private void repeat(Portal portal, Place place, InsertRuns runs) {
+    repeats.add(new Repeat(place, portal.parameters()));
+    executor.noteChanges(runs.tableId(), 1);
+    writer.commandComplete("INSERT 0 1");
+    PostponedWrites first = inserts.getLast().writes();
+    keys += first.keys();
+    bytes += Math.max(first.bytes(), portal.parameterBytes());
+  }
+
+  private void compute(Portal portal, PlannedStatement plan, Place place, InsertRuns runs) {
+    last = null;
+    EvaluationContext evaluation = executor.evaluation(portal.parameters());
+    ResultCursor cursor = runs.open(evaluation);
+    portal.open(cursor);
+    writer.retain(true);
+    // First: should it fail, a duplicate among the rows before is still the error to report.
+    PostponedWrites writes = enlist(place, cursor);
     try {
       var _ =
           portal.fetch(
@@ -117,20 +147,43 @@ final class PostponedInserts {
               0,
               new ResultEncoder(writer, evaluation, plan.types(), portal.resultFormats()));
     } finally {
-      recorder.moveTo(writes);
+      runs.moveWritesTo(writes);
     }
-    PhysicalPlan.Insert insert = (PhysicalPlan.Insert) plan.plan();
-    executor.noteChanges(insert.table().tableId(), cursor.rowCount());
+    executor.noteChanges(runs.tableId(), cursor.rowCount());
     writer.commandComplete(cursor.commandTag());
-    portal.finish();
-    if (transaction.inBlock()) {
-      transaction.seen();
-    }
     keys += writes.keys();
     bytes += writes.bytes();
-    if (PipelinedPlans.mayShareOperators(insert)) {
-      last = new Operators(plan, cursor, recorder);
+    last = runs;
+  }
+
+  private PostponedWrites enlist(Place place, ResultCursor cursor) {
+    PostponedWrites writes = new PostponedWrites(executor.usage(), executor.journal());
+    inserts.add(new Postponed(place, writes, cursor.references()));
+    return writes;
+  }
+
+  /**
+   * Computes the repeats one by one. The error of one is raised when its turn to be applied comes.
+   */
+  private void computeRepeats() {
+    for (Repeat repeat : repeats) {
+      InsertRuns runs = requireNonNull(last);
+      ResultCursor cursor = runs.open(executor.evaluation(repeat.parameters()));
+      PostponedWrites writes = enlist(repeat.place(), cursor);
+      try (cursor) {
+        cursor.drain();
+        runs.moveWritesTo(writes);
+      } catch (RuntimeException e) {
+        runs.moveWritesTo(writes);
+        writes.withChecks(() -> {
+          throw e;
+        });
+        hasFailed = true;
+        last = null;
+        break;
+      }
     }
+    repeats.clear();
   }
 
   /** Settles between two statements. */
@@ -162,8 +215,7 @@ final class PostponedInserts {
         applyAlone(true);
         commit.run();
       } catch (SqlException e) {
-        if (e.state().equals(SqlState.UNIQUE_VIOLATION)
-            || e.state().equals(SqlState.FOREIGN_KEY_VIOLATION)) {
+        if (violatesKey(e)) {
           failAtFirstViolation();
         }
         throw e;
@@ -187,31 +239,86 @@ final class PostponedInserts {
   private void settled(Runnable work) {
     try {
       work.run();
-      current = inserts.size();
+      current = size();
     } finally {
       discard();
     }
   }
 
   private void applyAlone(boolean checksAtCommit) {
-    lifecycle.resume(inserts.getFirst().sql(), () -> apply(checksAtCommit));
+    lifecycle.resume(inserts.getFirst().place().sql(), () -> apply(checksAtCommit));
   }
 
   private void apply(boolean checksAtCommit) {
     current = 0;
+    PostponedWrites vector =
+        repeats.size() < VECTOR_ROWS_MIN
+            ? null
+            : requireNonNull(last).together(Each.map(repeats, Repeat::parameters));
+    if (vector == null || !applyRest(vector, checksAtCommit)) {
+      computeRepeats();
+      var _ = applyRest(null, checksAtCommit);
+    }
+  }
+
+  /**
+   * Applies the computed statements from the current one on. Returns whether the vector was applied
+   * too.
+   */
+  private boolean applyRest(@Nullable PostponedWrites vector, boolean commitFollows) {
+    boolean checksAtCommit = commitFollows && !hasFailed;
     Transaction open = transaction.open();
     TransactionAccess data = new TransactionAccess(open, checksAtCommit);
     List<KeyRead> reads = new ArrayList<>();
-    inserts.forEach(insert -> insert.writes().addReads(reads, checksAtCommit));
+    inserts
+        .subList(current, inserts.size())
+        .forEach(insert -> insert.writes().addReads(reads, checksAtCommit));
+    if (vector != null) {
+      vector.addReads(reads, checksAtCommit);
+    }
     open.beginStatement();
     transaction.applyLockTimeout();
-    var _ = open.readAhead(reads); // if not, each statement asks, and waits, for itself
+    boolean free = open.readAhead(reads); // if not, each statement asks, and waits, for itself
     for (; current < inserts.size(); current++) {
       var _ = open.keepReadAhead();
       open.beginStatement();
       apply(inserts.get(current), data);
     }
+    boolean applied = vector != null && free && applyVector(vector, open, data, checksAtCommit);
     open.endReadAhead();
+    return applied;
+  }
+
+  /** Returns false, with nothing written, if one of the rows violates a key. */
+  private boolean applyVector(
+      PostponedWrites vector, Transaction open, TransactionAccess data, boolean checksAtCommit) {
+    Savepoint before = open.savepoint();
+    var _ = open.keepReadAhead();
+    open.beginStatement();
+    try {
+      Postponed first = inserts.getLast();
+      apply(new Postponed(first.place(), vector, first.references()), data);
+    } catch (SqlException e) {
+      // If the checks are left to the commit, failAtFirstViolation finds the statement.
+      if (checksAtCommit || !violatesKey(e)) {
+        throw e;
+      }
+      open.endReadAhead();
+      open.rollbackTo(before);
+      open.release(before);
+      return false;
+    }
+    open.release(before);
+    executor
+        .usage()
+        .written(requireNonNull(last).tableId(), TableUsage.Change.INSERT, repeats.size());
+    current = size();
+    return true;
+  }
+
+  private static boolean violatesKey(SqlException error) {
+    return error.state().equals(SqlState.UNIQUE_VIOLATION)
+        || error.state().equals(SqlState.FOREIGN_KEY_VIOLATION);
   }
 
   private void apply(Postponed insert, TransactionAccess data) {
@@ -230,8 +337,11 @@ final class PostponedInserts {
 
   /** Forgets all statements, and takes back the answers of those that are not applied. */
   void discard() {
-    if (current < inserts.size()) {
-      Postponed failed = inserts.get(current);
+    if (current < size()) {
+      Place failed =
+          current < inserts.size()
+              ? inserts.get(current).place()
+              : repeats.get(current - inserts.size()).place();
       var _ = writer.rewind(failed.mark());
       statements.compute("", (_, _) -> failed.unnamed());
     }
@@ -242,6 +352,8 @@ final class PostponedInserts {
   void forget() {
     inserts.forEach(insert -> insert.references().close());
     inserts.clear();
+    hasFailed = false;
+    repeats.clear();
     last = null;
     keys = 0;
     bytes = 0;
