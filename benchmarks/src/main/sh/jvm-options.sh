@@ -4,13 +4,14 @@
 #
 #   benchmarks/src/main/sh/jvm-options.sh '' '-XX:+UseParallelGC' ...
 #
-# WARM_UP: seconds after the first 20 (25). ROUNDS: windows of 2 s for each node (7).
+# WARM_UP: seconds after the first 20 (15). ROUNDS: windows of 2 s for each node (5).
 set -euo pipefail
 [ $# -gt 0 ] && [ "$1" != --help ] || { sed -n '2,7s/^# \{0,1\}//p' "$0" >&2; exit 2; }
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 variants=("$@")
-rounds=${ROUNDS:-7}
+rounds=${ROUNDS:-5}
+common='-XX:+UnlockDiagnosticVMOptions -XX:-UseDynamicNumberOfCompilerThreads'
 urls=()
 first=()
 
@@ -22,11 +23,11 @@ median() { sort -n "$1" | sed -n "$(((rounds + 1) / 2))p"; }
 
 for i in "${!variants[@]}"; do
   mkdir "$work/$i"
-  MASSIF_JAVA_OPTS="-XX:-UseDynamicNumberOfCompilerThreads ${variants[i]}" work=$work/$i massif_start 1
+  MASSIF_JAVA_OPTS="$common ${variants[i]}" work=$work/$i massif_start 1
   urls[i]=postgresql://massif@$hosts/massif
   pgbench -i -q -s 4 "${urls[i]}" >"$work/load.log" 2>&1
   first[i]=$(transactions "$i" 20)
-  transactions "$i" "${WARM_UP:-25}" >/dev/null
+  transactions "$i" "${WARM_UP:-15}" >/dev/null
 done
 for ((round = 0; round < rounds; round++)); do
   for i in "${!variants[@]}"; do

@@ -1,20 +1,19 @@
 #!/usr/bin/env bash
-# Transfers of six tenants on three nodes and on six, with every node held to the same share of one core. Prints the
-# rates, and fails if six nodes gain less than 1.6 times. Needs Linux, root for the control groups, psql and pgbench.
+# Transfers on three nodes and on six, with one tenant for each node and every node held to the same share of a core.
+# Fails if six nodes gain less than 1.6 times. Needs Linux, root for the control groups, psql and pgbench.
 #
 #   benchmarks/src/main/sh/scale-out.sh
 #
-# SHARE_PERCENT: of a core, for each node (20). WARM_UP, WINDOW: seconds (60, 10).
+# SHARE_PERCENT: of a core, for each node (25). WINDOW: seconds (10).
 set -euo pipefail
 [ $# = 0 ] || { sed -n '2,7s/^# \{0,1\}//p' "$0" >&2; exit 2; }
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-share=${SHARE_PERCENT:-20}
+share=${SHARE_PERCENT:-25}
 window=${WINDOW:-10}
-tenants=6
-connections=16
+connections=32
 accounts=20000
-period_micros=50000
+period_micros=100000
 export MASSIF_MEMORY=2GiB
 # The optimising compiler would take the nodes' small shares for many minutes.
 export MASSIF_JAVA_OPTS="${MASSIF_JAVA_OPTS:-} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m"
@@ -73,13 +72,31 @@ run() { # SECONDS
   awk '/^tps/ {sum += $3} END {printf "%d\n", sum}' "$work"/pgbench*.log
 }
 
+are_at_home() {
+  local tenant node
+  for ((tenant = 0; tenant < tenants; tenant++)); do
+    node=$(sed -n 's/^ready node=\([0-9]*\).*/\1/p' "$work/massif$tenant.log")
+    [ "$(sql "$(url "$tenant")" -c "SELECT leaseholder FROM massif_ranges_of('account') WHERE start_key = '(0)'")" = "$node" ] ||
+      return
+  done
+}
+
+# Until the allocator has moved each tenant's lease to the node of its clients.
+warm_up() {
+  local limit=$((SECONDS + 180))
+  run 20 >/dev/null
+  until are_at_home; do
+    [ "$SECONDS" -lt "$limit" ] || { echo "the leases do not follow the clients" >&2; exit 1; }
+    run 10 >/dev/null
+  done
+}
+
 # Sets 'rate' to the median of three windows.
 measure() { # NODES
-  local tenant pid used began
+  local tenant pid used began tenants=$1
   massif_start "$1"
   for ((tenant = 0; tenant < tenants; tenant++)); do load "$tenant"; done
-  # Meanwhile each database gets its home at the node of its clients.
-  run "${WARM_UP:-60}" >/dev/null
+  warm_up
   for pid in "${pids[@]}"; do limit "$pid"; done
   used=$(processor_micros "${pids[@]}") began=$(date +%s%6N)
   for _ in 1 2 3; do run "$window"; done >"$work/rates"
