@@ -135,6 +135,9 @@ final class Group {
     }
     appends.sendAll();
     node.tick();
+    if (Succession.isTurnOf(this, node, loop)) {
+      node.campaign();
+    }
     pending.tick(loop.ticks());
     spans.tick();
     sleep.tick();
@@ -185,13 +188,7 @@ final class Group {
     }
     node.step(message);
     sleep.stepped(from, message, sign);
-    // The follower that got its entries late cannot win. This one need not wait for its own
-    // timeout, only for its promise.
-    if (message instanceof Message.PreVoteRequest request
-        && request.lastIndex() < node.lastIndex()
-        && request.lastTerm() == node.term()
-        && node.role() == Role.FOLLOWER
-        && !sleep.isAsleep()) {
+    if (Succession.isAheadOfCandidate(node, message) && !sleep.isAsleep()) {
       node.campaign();
     }
     loop.dirty(this);

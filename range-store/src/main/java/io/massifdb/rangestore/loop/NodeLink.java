@@ -64,7 +64,11 @@ final class NodeLink {
   }
 
   boolean isSilent() {
-    return loop.ticks() - heardTick > loop.settings().electionTicks();
+    return silentTicks() > loop.settings().electionTicks();
+  }
+
+  long silentTicks() {
+    return loop.ticks() - heardTick;
   }
 
   /** As the other store said in its latest frame. */

@@ -11,6 +11,9 @@ final class Backoff {
   private static final long FIRST_MILLIS = 5;
   private static final long LONGEST_MILLIS = 400;
 
+  /** Pauses double up to this length. A longer one would add much to the time of a failover. */
+  private static final long DOUBLED_MILLIS_MAX = 80;
+
   private final Source source;
   private long nextMillis = FIRST_MILLIS;
   private int shortPauses;
@@ -47,7 +50,10 @@ final class Backoff {
   /** Sleeps; false when the deadline passed or the call was cancelled or interrupted. */
   boolean pause(Deadline deadline, @Nullable Cancellation cancellation) {
     long millis = source.jittered(nextMillis);
-    nextMillis = Math.min(nextMillis * 2, LONGEST_MILLIS);
+    nextMillis =
+        nextMillis < DOUBLED_MILLIS_MAX
+            ? nextMillis * 2
+            : Math.min(nextMillis + nextMillis / 16, LONGEST_MILLIS);
     return sleep(millis, deadline, cancellation);
   }
 
