@@ -75,7 +75,7 @@ run() { # SECONDS
 are_at_home() {
   local tenant node
   for ((tenant = 0; tenant < tenants; tenant++)); do
-    node=$(sed -n 's/^ready node=\([0-9]*\).*/\1/p' "$work/massif$tenant.log")
+    node=$(massif_node_id "$tenant")
     [ "$(sql "$(url "$tenant")" -c "SELECT leaseholder FROM massif_ranges_of('account') WHERE start_key = '(0)'")" = "$node" ] ||
       return
   done

@@ -148,6 +148,10 @@ massif_await() {
   done
 }
 
+massif_node_id() { # INDEX
+  sed -n 's/^ready node=\([0-9]*\).*/\1/p' "$work/massif$1.log"
+}
+
 massif_stop() {
   for pid in "${pids[@]}"; do kill -TERM "$pid" 2>/dev/null || true; done
   wait "${pids[@]}" 2>/dev/null || true

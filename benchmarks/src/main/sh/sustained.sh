@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # pgbench at scale 10 on three nodes for half an hour, and then through kills of the node that serves it. Prints the rate
 # of each minute and the pause after each kill. Fails if the last minute has less than 0.7 of the best one's rate, if a
-# pause exceeds 1.5 s, or if the balances disagree. Needs psql, pgbench and curl.
+# pause exceeds 1.5 s, or if the balances disagree. Needs psql and pgbench.
 #
 #   benchmarks/src/main/sh/sustained.sh [MINUTES]
 set -euo pipefail
@@ -21,17 +21,26 @@ keep_going() {
     "$work/pgbench.log" || status=1
 }
 
+holds_branches() { # NODE
+  [ "$(psql -XAt "$(url "$1")" -c "SELECT DISTINCT leaseholder FROM massif_ranges_of('pgbench_branches')")" = \
+    "$(massif_node_id "$1")" ]
+}
+
 # The node's own clients draw the leases and the oracle to it, and die with it. One client of another node goes on.
 kill_home() { # NODE
   local survivor own
   rm -f "$work"/commits.*
-  bench "$1" -c 8 -T 30 >/dev/null 2>&1 &
+  bench "$1" -c 8 -T 100 >/dev/null 2>&1 &
   own=$!
-  sleep 18
+  sleep 15
+  until holds_branches "$1"; do
+    kill -0 "$own" || { echo "the leases do not follow the clients" >&2; exit 1; }
+    sleep 2
+  done
   bench $((($1 + 1) % 3)) -c 1 -T 7 -l --log-prefix "$work/commits" >"$work/survivor.log" 2>&1 &
   survivor=$!
   sleep 2
-  curl -fsS --noproxy '*' -o /dev/null "http://${pages[$1]}/health/home?database=massif"
+  holds_branches "$1"
   kill -KILL "${pids[$1]}"
   wait "${pids[$1]}" "$own" 2>/dev/null || true
   wait "$survivor"
