@@ -1,6 +1,7 @@
 package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.settings.ClusterSettings;
 
 /// The sizes at which ranges are split and merged now.
@@ -10,6 +11,9 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 final class SizeLimits {
   /// A merged range has to grow this many times before it is split again.
   private static final int MERGED_PART = 4;
+
+  /// With its old versions, a range may take this many times the default size.
+  private static final int TIMES_WITH_HISTORY = 4;
 
   private static final long OLDER_SPLIT_BYTES = 64L << 20;
   private static final long OLDER_MERGE_BYTES = 256L << 10;
@@ -23,6 +27,18 @@ final class SizeLimits {
             && settings.isLoaded()
             && settings.source(StoreSettings.SPLIT_SIZE) == ClusterSettings.Source.DEFAULT;
     return asOlderNodes ? OLDER_SPLIT_BYTES : settings.get(StoreSettings.SPLIT_SIZE);
+  }
+
+  /// The size that is held against [#splitBytes]. Busy tables pile up old versions quickly, and a
+  /// split would make their commits dearer. A size that an operator has set counts everything.
+  static long sizeOf(RangeStatistics range, ClusterSettings settings) {
+    boolean countsEverything =
+        settings.source(StoreSettings.SPLIT_SIZE) != ClusterSettings.Source.DEFAULT
+            || (settings.isLoaded() && !settings.isActive(FormatFeature.LARGE_RANGES));
+    return countsEverything
+        ? range.totalBytes()
+        : Math.max(
+            range.liveBytes() + range.intentBytes(), range.totalBytes() / TIMES_WITH_HISTORY);
   }
 
   /// Neighbours that together take no more are merged.

@@ -6,7 +6,6 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
-import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
@@ -97,6 +96,10 @@ final class SplitQueue {
     return SizeLimits.splitBytes(services.settings());
   }
 
+  private long sizeOf(Replica replica) {
+    return SizeLimits.sizeOf(replica.size().statistics(), services.settings());
+  }
+
   private void sweep() {
     if (checkedForBytes != splitBytes()) {
       checkedForBytes = splitBytes();
@@ -124,7 +127,7 @@ final class SplitQueue {
 
   /** A quarter stays free for updates, so that the first one does not split the range again. */
   boolean isNearlyFull(Replica replica) {
-    return replica.size().statistics().totalBytes() > splitBytes() - splitBytes() / 4
+    return sizeOf(replica) > splitBytes() - splitBytes() / 4
         && replica.isLeaseholder()
         && replica.descriptor().filter(SplitQueue::isOfTables).isPresent();
   }
@@ -135,7 +138,7 @@ final class SplitQueue {
 
   /** Whether a range of tables is far above its limit, and a split can help. */
   boolean isOverdue(Replica replica) {
-    if (replica.size().statistics().totalBytes() / BACKPRESSURE_FACTOR <= splitBytes()) {
+    if (sizeOf(replica) / BACKPRESSURE_FACTOR <= splitBytes()) {
       return false;
     }
     RangeDescriptor range = replica.descriptor().orElse(null);
@@ -151,9 +154,8 @@ final class SplitQueue {
   }
 
   private boolean isDue(Replica replica) {
-    RangeStatistics statistics = replica.size().statistics();
-    long bytes = statistics.totalBytes();
-    if (bytes <= splitBytes() && !statistics.isEstimate()) {
+    long bytes = sizeOf(replica);
+    if (bytes <= splitBytes() && !replica.size().statistics().isEstimate()) {
       return false;
     }
     if (bytes > splitBytes() && !services.settings().isLoaded()) {
@@ -178,7 +180,7 @@ final class SplitQueue {
       if (closed || !waitingOrRunning.add(replica.range())) {
         return;
       }
-      if (replica.size().statistics().totalBytes() > splitBytes()) {
+      if (sizeOf(replica) > splitBytes()) {
         waiting.addFirst(replica);
       } else {
         waiting.addLast(replica);
@@ -260,10 +262,15 @@ final class SplitQueue {
         || (replica.size().statistics().isEstimate() && !replica.size().recount())) {
       return false;
     }
-    long bytes = replica.size().statistics().totalBytes();
+    long bytes = sizeOf(replica);
     Key at =
-        new SplitDecider(services.engine(), services.clock(), splitBytes())
-            .splitKey(range.span(), bytes, replica.sampledCommits());
+        bytes <= splitBytes()
+            ? null
+            : new SplitDecider(services.engine(), services.clock(), splitBytes())
+                .splitKey(
+                    range.span(),
+                    replica.size().statistics().totalBytes(),
+                    replica.sampledCommits());
     if (at == null) {
       checks.put(range.id(), new Check.Passed(range.epoch().span(), bytes));
       return true;

@@ -3,6 +3,7 @@ package io.massifdb.rangestore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import java.util.List;
 import java.util.Map;
@@ -32,5 +33,23 @@ class SizeLimitsTest {
     assertThat(limitsInKib()).containsExactly(64L << 10, 256L);
     settings.load(Map.of("range.split_size", "1GiB"));
     assertThat(limitsInKib()).containsExactly(1L << 20, 256L);
+  }
+
+  @Test
+  void oldVersionsGetMoreRoomByDefaultOnly() {
+    RangeStatistics live = RangeStatistics.ofNewKeys(1, 100);
+    RangeStatistics updated = live.plus(RangeStatistics.ofDeadVersions(2, 200));
+    settings.followVersion(FormatFeature.LARGE_RANGES::version);
+    settings.load(Map.of());
+    assertThat(SizeLimits.sizeOf(updated, settings)).isEqualTo(100);
+    assertThat(SizeLimits.sizeOf(live.plus(RangeStatistics.ofDeadVersions(7, 700)), settings))
+        .isEqualTo(200);
+
+    settings.load(Map.of("range.split_size", "512MiB"));
+    assertThat(SizeLimits.sizeOf(updated, settings)).isEqualTo(300);
+
+    settings.load(Map.of());
+    settings.followVersion(() -> FormatFeature.LARGE_RANGES.version() - 1);
+    assertThat(SizeLimits.sizeOf(updated, settings)).isEqualTo(300);
   }
 }

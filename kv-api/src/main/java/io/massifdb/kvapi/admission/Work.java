@@ -161,6 +161,11 @@ public final class Work implements AutoCloseable {
     return work == null ? null : work.account.priority();
   }
 
+  public static boolean isBackground() {
+    Priority priority = priority();
+    return priority != null && priority.background();
+  }
+
   /** Of the session that the thread works for; if there is none, one that keeps nothing. */
   public static WaitAccount waits() {
     Work work = CURRENT.get();

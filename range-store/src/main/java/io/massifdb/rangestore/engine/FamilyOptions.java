@@ -19,6 +19,12 @@ final class FamilyOptions {
   /** An ingested file waits in level 0 until the files that it overlaps are rewritten. */
   private static final int DATA_FILE_BYTES = 8 << 20;
 
+  /**
+   * Until the last level is this large, every compaction of level 0 rewrites all of it. RocksDB's
+   * default of 256 MiB can hold tens of millions of compressed versions.
+   */
+  private static final int DATA_BASE_LEVEL_BYTES = 32 << 20;
+
   /** A stall stops all ranges, and each flush adds a file to every family, however small. */
   private static final int LEVEL0_FILES_MAX = 100;
 
@@ -33,6 +39,7 @@ final class FamilyOptions {
           options(compactingTombstones(), cache, DATA_BLOCK_BYTES)
               .setWriteBufferSize(writeBufferBytes / 2)
               .setTargetFileSizeBase(DATA_FILE_BYTES)
+              .setMaxBytesForLevelBase(DATA_BASE_LEVEL_BYTES)
               .setLevel0SlowdownWritesTrigger(DATA_LEVEL0_FILES_MAX / 2)
               .setLevel0StopWritesTrigger(DATA_LEVEL0_FILES_MAX)
               .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);

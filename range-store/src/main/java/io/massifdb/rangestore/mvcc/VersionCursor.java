@@ -3,6 +3,7 @@ package io.massifdb.rangestore.mvcc;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
@@ -109,8 +110,9 @@ abstract sealed class VersionCursor implements AutoCloseable permits ForwardCurs
     if (ownWatch != null) {
       ownWatch.close();
     }
-    // Moving more versions would not help a reader that looks at both families.
-    if (deadSteps > 0 && !(iterator instanceof AllVersions)) {
+    // Moving more versions would not help a reader that looks at both families. A background job,
+    // such as the collection of statistics, comes too seldom to repay a move.
+    if (deadSteps > 0 && !(iterator instanceof AllVersions) && !Work.isBackground()) {
       source.history().addDeadSteps(deadSteps);
     }
   }

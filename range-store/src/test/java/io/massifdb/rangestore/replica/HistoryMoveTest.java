@@ -8,9 +8,19 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Account;
+import io.massifdb.kvapi.admission.Admission;
+import io.massifdb.kvapi.admission.AdmissionSettings;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
+import io.massifdb.testkit.SeededRandom;
+import io.massifdb.testkit.SimulatedScheduler;
+import io.massifdb.testkit.Timeline;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +107,21 @@ class HistoryMoveTest {
     assertThat(h.ask(new Request.Upkeep.ClearSpan(new KeySpan(key("a"), key("c")), h.draw())))
         .isEqualTo(new Answer.Done());
     assertThat(count(Family.DATA) + count(Family.HISTORY)).isZero();
+  }
+
+  @Test
+  void aScanInTheBackgroundMakesNoMoveDue() {
+    for (int i = 0; i < 10; i++) {
+      h.write("a", "v" + i);
+    }
+    Scheduler scheduler = new SimulatedScheduler(new Timeline(new SeededRandom(1)), "unused");
+    try (Admission admission =
+            new Admission(AdmissionSettings.forProcessors(1), h.clock, scheduler);
+        Work _ = admission.begin(new Account(Priority.BACKGROUND), StopSignal.NEVER)) {
+      assertThat(h.begin().scan("a", "c")).isEqualTo("a=v9");
+    }
+
+    assertThat(h.at(key("a")).historyMove().isDue(2, Duration.ZERO)).isFalse();
   }
 
   @Test
