@@ -31,3 +31,4 @@ SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'flags'::re
 CREATE VIEW masked AS SELECT b & B'110' AS m, v::bit(4) AS w FROM flags;
 SELECT * FROM masked ORDER BY 1, 2;
 DROP TABLE flags CASCADE;
+SELECT format_type(t, -1), format_type(t, NULL) FROM unnest('{1042,1014,1560,1561}'::oid[]) t;

@@ -229,12 +229,10 @@ public final class CatalogFunctionSignatures {
             (a, site) ->
                 a[0] == null
                     ? null
-                    : a[1] == null && Arguments.integer(a, 0) == TypeKind.BIT.oid()
-                        ? "bit"
+                    : a[1] == null
+                        ? bareTypeName(Arguments.integer(a, 0), site.context())
                         : formatType(
-                            Arguments.integer(a, 0),
-                            a[1] == null ? -1 : Arguments.small(a, 1),
-                            site.context()))
+                            Arguments.integer(a, 0), Arguments.small(a, 1), site.context()))
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
     for (TypeKind kind : TypeKind.values()) {
       if (kind.isRegistered() && kind != TypeKind.REGTYPE && kind.feature() == FormatFeature.BASE) {
@@ -276,6 +274,17 @@ public final class CatalogFunctionSignatures {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 
+  /// In a declaration `character` and `bit` mean a length of 1. So these names are only for a
+  /// caller that gives no modifier, and not for a column without a length.
+  private static String bareTypeName(long oid, EvaluationContext context) {
+    for (TypeKind kind : List.of(TypeKind.CHAR, TypeKind.BIT)) {
+      if (oid == kind.oid() || oid == kind.arrayOid()) {
+        return kind.sqlName() + (oid == kind.oid() ? "" : "[]");
+      }
+    }
+    return formatType(oid, -1, context);
+  }
+
   private static String formatType(long oid, int typmod, EvaluationContext context) {
     if (oid == 0) {
       return "-";
@@ -289,8 +298,6 @@ public final class CatalogFunctionSignatures {
       String name = oid < FIRST_USER_OID ? null : context.catalog().display(TypeKind.REGTYPE, oid);
       return name == null ? "???" : name;
     }
-
-    boolean plainCharacter = type.kind() == TypeKind.CHAR && type.precision() < 0 && typmod == -1;
-    return plainCharacter ? "character" : type.sqlName();
+    return type.sqlName();
   }
 }
