@@ -90,6 +90,23 @@ class FinalizeTest {
   }
 
   @Test
+  void theConversionOfAPublishedTableWaits(@TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      statement.execute("CREATE TABLE notes (id int)");
+      statement.execute("CREATE PUBLICATION of_notes FOR TABLE notes");
+      statement.execute("ALTER TABLE notes ADD PRIMARY KEY (id)");
+      String convert = "ALTER TABLE notes ALTER PRIMARY KEY USING COLUMNS (id)";
+      assertWaits(statement, convert);
+
+      statement.execute("SET CLUSTER SETTING version = '7'");
+      statement.execute(convert);
+    }
+  }
+
+  @Test
   void nothingNewIsStoredBeforeAndAnOfflineNodeLearnsOfItAfterwards(@TempDir Path directory)
       throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-4.zip"), directory);

@@ -15,9 +15,11 @@ import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.bulk.TableProbe;
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
@@ -100,11 +102,24 @@ final class DdlRows {
 
   /** The tables whose rows the statement moves from a hidden number to their primary key. */
   List<TableDescriptor> moving(Statement statement, SchemaChange change, CatalogSnapshot before) {
-    return statement instanceof Statement.Alter
-        ? Each.filter(
-            StorageKeys.candidates(change, before),
-            it -> journal.canRecordMove(it, change.catalog()))
-        : List.of();
+    if (!(statement instanceof Statement.Alter alter)) {
+      return List.of();
+    }
+    List<TableDescriptor> candidates = StorageKeys.candidates(change, before);
+    List<TableDescriptor> moving =
+        Each.filter(candidates, it -> journal.canRecordMove(it, change.catalog()));
+    // ADD PRIMARY KEY can do with an index, but a conversion would do nothing.
+    if (moving.size() < candidates.size()
+        && Each.any(alter.actions(), it -> it instanceof Statement.AlterAction.AlterPrimaryKey)) {
+      services
+          .version()
+          .require(FormatFeature.ORDERED_CHANGES, "ALTER PRIMARY KEY of a published table");
+      throw new SqlException(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "cannot convert a published table in this transaction")
+          .withHint("Run ALTER PRIMARY KEY in a transaction of its own.");
+    }
+    return moving;
   }
 
   private void moveUnderPrimaryKey(long tableId) {
