@@ -174,6 +174,11 @@ final class WriteThrough {
     if (failure instanceof Error error) {
       throw error;
     }
+    if (failure instanceof ConditionFailedException && !highest.equals(Timestamp.ZERO)) {
+      // The row may only be there because an abort has taken back an earlier flush's deletion
+      // (F28).
+      requireAlive();
+    }
     throw (RuntimeException) failure;
   }
 

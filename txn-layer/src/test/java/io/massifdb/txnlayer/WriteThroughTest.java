@@ -273,6 +273,28 @@ class WriteThroughTest implements InWorld.Inhabited {
   }
 
   @Test
+  void f28AZombieReportsNoDuplicateOfARowThatItHadDeleted() throws InterruptedException {
+    world.write("z", "old");
+    Transaction transaction = world.begin();
+    transaction.beginStatement();
+    transaction.delete(key("z"), null);
+    fill(transaction, "a", 60);
+    transaction.beginStatement();
+    assertThat(transaction.get(key("z"))).isNull();
+    transaction.insert(key("z"), bytes("new"));
+    world.ranges.faults =
+        batch ->
+            batch.requests().getFirst() instanceof Request.HeartbeatTransaction
+                ? Fault.LOSE_REQUEST
+                : Fault.NONE;
+    world.clock.sleep(Duration.ofSeconds(10));
+    world.ranges.store.abort(transaction.id());
+    world.ranges.faults = _ -> Fault.NONE;
+
+    assertThatThrownBy(transaction::commit).isInstanceOf(TransactionAbortedException.class);
+  }
+
+  @Test
   void f28WithoutAnAcknowledgedHeartbeatNoResultLeaves() throws InterruptedException {
     Transaction transaction = world.begin();
     fill(transaction, "a", 60);
