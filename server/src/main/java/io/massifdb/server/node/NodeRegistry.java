@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -42,6 +43,8 @@ final class NodeRegistry {
   private final Clock clock;
   private final KnownClusterFile file;
   private final Supplier<RangeDescriptor> systemRange;
+  private final AtomicBoolean storing = new AtomicBoolean();
+  private KnownCluster stored;
   private volatile KnownCluster known;
   private volatile Map<NodeId, NodeStanding> standings = Map.of();
   private volatile boolean closed;
@@ -64,7 +67,8 @@ final class NodeRegistry {
     this.clock = clock;
     this.file = file;
     this.systemRange = systemRange;
-    this.known = file.read();
+    this.stored = file.read();
+    this.known = stored;
   }
 
   void start(Scheduler scheduler) {
@@ -121,10 +125,22 @@ final class NodeRegistry {
     List<NodeDescriptor> members = read();
     standings = read;
     addresses.learn(members);
-    KnownCluster now = new KnownCluster(members, systemRange.get());
-    if (!now.equals(known)) {
-      file.write(now);
-      known = now;
+    known = new KnownCluster(members, systemRange.get());
+    store();
+  }
+
+  /** Two writers would share the temporary file. What one leaves out, the next round writes. */
+  private void store() {
+    if (storing.compareAndSet(false, true)) {
+      try {
+        KnownCluster now = known;
+        if (!now.equals(stored)) {
+          file.write(now);
+          stored = now;
+        }
+      } finally {
+        storing.set(false);
+      }
     }
   }
 
