@@ -63,6 +63,9 @@ final class SimulatedMachine {
   private @Nullable Life life;
   private @Nullable String brokenBecause;
 
+  /** For each call of {@link #setStanding} that has not returned, the life that made it. */
+  private final List<Life> settingStandings = new ArrayList<>();
+
   /** From one start to the crash that ends it. */
   private record Life(SimulatedScheduler scheduler, VirtualClock clock, SimulatedSqlPort sql) {}
 
@@ -206,6 +209,7 @@ final class SimulatedMachine {
     Life running = life;
     Node node = running == null ? null : running.sql.node();
     if (running != null && node != null) {
+      settingStandings.add(running);
       running.scheduler.spawn(
           "standing",
           () -> {
@@ -214,8 +218,13 @@ final class SimulatedMachine {
             } catch (RuntimeException _) {
               // The system range was not reached.
             }
+            settingStandings.remove(running);
           });
     }
+  }
+
+  boolean isSettingAStanding() {
+    return settingStandings.contains(life);
   }
 
   /** What the running node says of its replicas. */

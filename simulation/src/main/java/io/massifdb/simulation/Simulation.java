@@ -146,6 +146,11 @@ public final class Simulation {
       throw new InvariantViolation("checksums differed although nothing was damaged");
     }
     if (hasZones()) {
+      // A decommission that is still being retried would undo the check's recommission.
+      until(
+          () -> cluster.machines().stream().noneMatch(SimulatedMachine::isSettingAStanding),
+          END_LIMIT,
+          "a decommission does not come to an end");
       new PlacementCheck(cluster).awaitRest(timeline, this::judge);
     }
     try {
