@@ -3,8 +3,10 @@ package io.massifdb.rangestore;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
@@ -23,18 +25,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Merges in the background: neighbours that together are small, as dropped tables leave them, but
- * never over a border that somebody made by hand or that a zone configuration needs, nor soon after
- * load; and takes merges back that somebody has left half done. Of ranges whose left side's lease
- * this store holds. Safe for all threads.
+ * Merges neighbours whose left lease this store holds: those that are small and quiet, as dropped
+ * tables leave them, and those with {@link CrossedBorders}. It keeps borders that somebody made by
+ * hand or that a zone configuration needs. It also takes back merges that were left half done. Safe
+ * for all threads.
  */
 final class MergeQueue {
   private static final Logger LOG = LoggerFactory.getLogger(MergeQueue.class);
   private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
   private static final long BUDGET_MILLIS = 10_000;
 
+  /// A range that was just split off has to elect its leader before it can merge.
+  private static final Duration LEASE_POLL = Duration.ofMillis(50);
+
+  private static final int LEASE_POLLS_MAX = 40;
+
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
+  private final CrossedBorders crossedBorders;
   private final boolean merges;
   private final Duration interval;
   private volatile Predicate<Key> isBorder = _ -> false;
@@ -54,6 +62,7 @@ final class MergeQueue {
     this.replicas = replicas;
     this.merges = merges;
     this.interval = interval;
+    crossedBorders = new CrossedBorders(services.settings(), services.clock());
   }
 
   void keepBorders(Predicate<Key> borders) {
@@ -110,60 +119,112 @@ final class MergeQueue {
     scheduleRecovery();
   }
 
-  // ---- small neighbours
+  // ---- new merges
 
   private void scheduleMerges() {
     if (!closed) {
       mergeTimer =
           services
               .clock()
-              .schedule(interval, () -> services.scheduler().spawn("merges", this::mergeSmall));
+              .schedule(interval, () -> services.scheduler().spawn("merges", this::mergeAll));
     }
   }
 
-  private void mergeSmall() {
-    Map<Key, Replica> byStart = new TreeMap<>();
-    for (Replica replica : replicas.get()) {
-      replica.descriptor().ifPresent(range -> byStart.put(range.span().start(), replica));
-    }
-    for (Replica left : byStart.values()) {
-      RangeDescriptor range = left.descriptor().orElse(null);
-      Replica right = range == null ? null : byStart.get(range.span().end());
-      if (!closed && range != null && right != null && isWanted(left, range, right)) {
-        BatchResult result =
-            left.execute(
-                new BatchRequest(
-                    range.id(),
-                    range.epoch(),
-                    null,
-                    List.of(new Request.Merge(range.span().start())),
-                    BUDGET_MILLIS));
-        if (UpkeepResults.isDone(result)) {
-          LOG.info("merged: left={} right={}", range.id(), right.range());
-        } else {
-          String cause = UpkeepResults.cause(result);
-          LOG.info("merge not done: left={} right={} cause={}", range.id(), right.range(), cause);
+  private void mergeAll() {
+    List<Replica> ordered = List.copyOf(byStart().values());
+    try {
+      for (int i = 1; i < ordered.size() && !closed; i++) {
+        Neighbours pair = Neighbours.of(ordered.get(i - 1), ordered.get(i));
+        if (pair != null && mayMerge(pair)) {
+          consider(pair);
         }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return;
+    } catch (RuntimeException e) {
+      if (!closed) {
+        LOG.warn("merge check failed and will be retried", e);
       }
     }
     scheduleMerges();
   }
 
-  private boolean isWanted(Replica left, RangeDescriptor range, Replica right) {
-    return right.descriptor().isPresent()
-        && range.span().start().compareTo(Keys.TABLES_START) >= 0
-        && left.isLeaseholder()
-        && !left.isMerging()
-        && !right.isMerging()
-        && !right.isKeptApart()
-        && isSmall(left.size().statistics().plus(right.size().statistics()))
-        && !isBorder.test(range.span().end())
-        && !left.wasBusy()
-        && !right.wasBusy();
+  private Map<Key, Replica> byStart() {
+    Map<Key, Replica> byStart = new TreeMap<>();
+    for (Replica replica : replicas.get()) {
+      replica.descriptor().ifPresent(range -> byStart.put(range.span().start(), replica));
+    }
+    return byStart;
+  }
+
+  private boolean mayMerge(Neighbours pair) {
+    return pair.span().start().compareTo(Keys.TABLES_START) >= 0
+        && pair.left().isLeaseholder()
+        && !pair.left().isMerging()
+        && !pair.right().isMerging()
+        && !pair.right().isKeptApart()
+        && pair.areOnSameNodes()
+        && !isBorder.test(pair.border());
+  }
+
+  private void consider(Neighbours pair) throws InterruptedException {
+    if (isSmall(pair.statistics()) && !pair.left().wasBusy() && !pair.right().wasBusy()) {
+      merge(pair);
+      return;
+    }
+    KeySpan wanted = crossedBorders.spanToJoin(pair);
+    if (wanted != null) {
+      join(pair, wanted);
+    }
   }
 
   private boolean isSmall(RangeStatistics together) {
     return !together.isEstimate()
         && together.totalBytes() <= SizeLimits.mergeBytes(services.settings());
+  }
+
+  /// Splits come first, so no range is ever too large. If the merge then fails, a later round finds
+  /// the same border between smaller ranges.
+  private void join(Neighbours pair, KeySpan wanted) throws InterruptedException {
+    LOG.info(
+        "most commits cross a border: left={} right={}", pair.left().range(), pair.right().range());
+    if (!cut(pair.right(), pair.rightRange(), wanted.end())
+        || !cut(pair.left(), pair.leftRange(), wanted.start())) {
+      return;
+    }
+    for (int poll = 0; poll < LEASE_POLLS_MAX && !closed; poll++) {
+      Replica left = byStart().get(wanted.start());
+      Neighbours parts = left == null ? null : Neighbours.of(left, pair.right());
+      if (parts != null && mayMerge(parts)) {
+        merge(parts);
+        return;
+      }
+      services.clock().sleep(LEASE_POLL);
+    }
+  }
+
+  private static boolean cut(Replica replica, RangeDescriptor range, Key at) {
+    return at.equals(range.span().start())
+        || at.equals(range.span().end())
+        || UpkeepResults.isDone(execute(replica, range, new Request.Split(at, false)));
+  }
+
+  private static void merge(Neighbours pair) {
+    RangeId left = pair.left().range();
+    RangeId right = pair.right().range();
+    BatchResult result =
+        execute(pair.left(), pair.leftRange(), new Request.Merge(pair.span().start()));
+    if (UpkeepResults.isDone(result)) {
+      LOG.info("merged: left={} right={}", left, right);
+    } else {
+      LOG.info(
+          "merge not done: left={} right={} cause={}", left, right, UpkeepResults.cause(result));
+    }
+  }
+
+  private static BatchResult execute(Replica replica, RangeDescriptor range, Request request) {
+    return replica.execute(
+        new BatchRequest(range.id(), range.epoch(), null, List.of(request), BUDGET_MILLIS));
   }
 }

@@ -41,6 +41,12 @@ final class SizeLimits {
             range.liveBytes() + range.intentBytes(), range.totalBytes() / TIMES_WITH_HISTORY);
   }
 
+  /// Loads and moved borders fill a range up to this size. A quarter stays free, so that the first
+  /// updates do not split it again.
+  static long filledBytes(ClusterSettings settings) {
+    return splitBytes(settings) - splitBytes(settings) / 4;
+  }
+
   /// Neighbours that together take no more are merged.
   static long mergeBytes(ClusterSettings settings) {
     long part = splitBytes(settings) / MERGED_PART;

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.load.CommitSample;
 import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import java.util.ArrayList;
@@ -45,9 +46,7 @@ final class SplitDecider {
 
   /// The key to split a range of `bytes` at; null when it should not or cannot be split. Both sides
   /// get a row, so a range of one row is not split, however many versions it has.
-  ///
-  /// @param commits from the first to the last key of some recent commits
-  @Nullable Key splitKey(KeySpan range, long bytes, List<KeySpan> commits)
+  @Nullable Key splitKey(KeySpan range, long bytes, CommitSample commits)
       throws InterruptedException {
     if (range.start().compareTo(Keys.CATALOG_START) < 0 || bytes <= splitBytes) {
       return null;
@@ -58,7 +57,7 @@ final class SplitDecider {
     }
   }
 
-  private @Nullable Key best(StatisticsScan scan, long bytes, List<KeySpan> commits)
+  private @Nullable Key best(StatisticsScan scan, long bytes, CommitSample commits)
       throws InterruptedException {
     ScanPacer pacer = new ScanPacer(clock);
     List<Candidate> candidates = new ArrayList<>();
@@ -80,7 +79,7 @@ final class SplitDecider {
           Key key = border == null ? row : border;
           candidates.add(
               new Candidate(
-                  key, crossings(commits, key), border == null, Math.abs(before - bytes / 2)));
+                  key, commits.crossing(key).size(), border == null, Math.abs(before - bytes / 2)));
         }
       }
       previous = row;
@@ -89,10 +88,6 @@ final class SplitDecider {
     return candidates.isEmpty()
         ? lastResort
         : Collections.min(candidates, Candidate.BEST_FIRST).key();
-  }
-
-  private static long crossings(List<KeySpan> commits, Key key) {
-    return commits.stream().filter(it -> it.contains(key) && !it.start().equals(key)).count();
   }
 
   /// The start of the row's table, if the previous row lies in another.

@@ -125,9 +125,8 @@ final class SplitQueue {
     }
   }
 
-  /** A quarter stays free for updates, so that the first one does not split the range again. */
   boolean isNearlyFull(Replica replica) {
-    return sizeOf(replica) > splitBytes() - splitBytes() / 4
+    return sizeOf(replica) > SizeLimits.filledBytes(services.settings())
         && replica.isLeaseholder()
         && replica.descriptor().filter(SplitQueue::isOfTables).isPresent();
   }

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.load.CommitSample;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
 import io.massifdb.testkit.MemoryEngine;
@@ -74,7 +75,9 @@ class SplitDeciderTest {
     VirtualClock clock = new VirtualClock(timeline, new SimulatedScheduler(timeline, "watched"));
 
     KeySpan inside = new KeySpan(Key.of(100, 1, 5), Key.of(100, 1, 25));
-    assertThat(new SplitDecider(watched, clock, 50_000).splitKey(inside, 20_000, List.of()))
+    assertThat(
+            new SplitDecider(watched, clock, 50_000)
+                .splitKey(inside, 20_000, new CommitSample(List.of())))
         .isNull();
     assertThat(calls).doesNotContain("iterator");
   }
@@ -123,7 +126,9 @@ class SplitDeciderTest {
   private @Nullable Key splitKey(KeySpan range, KeySpan... commits) {
     try {
       return decider.splitKey(
-          range, StatisticsScan.count(engine, range).totalBytes(), List.of(commits));
+          range,
+          StatisticsScan.count(engine, range).totalBytes(),
+          new CommitSample(List.of(commits)));
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.load;
 
+import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the key that divides the load of a hot range. It chooses a key from one window of sampled
  * batches and offers it only if the next window confirms it. So it offers none for a single hot
  * key, for a tail that moves on, or where many batches would reach across the border: those would
- * become commits in two phases. While the range is not hot, it keeps only a few commits, for a
- * split by size. Not thread-safe.
+ * become commits in two phases. While the range is not hot, it keeps only a few commits, by which
+ * borders are chosen. Not thread-safe.
  */
 public final class SplitFinder {
   private static final long WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
@@ -48,7 +49,8 @@ public final class SplitFinder {
   }
 
   public void sample(List<Request> batch, boolean writes) {
-    boolean isCommit = batch.getLast() instanceof Request.EndTransaction;
+    CommitForm form = batch.getLast() instanceof Request.EndTransaction last ? last.form() : null;
+    boolean isCommit = form instanceof CommitForm.OnePhase || form instanceof CommitForm.Stage;
     if (!hot && !isCommit) {
       return;
     }
@@ -60,11 +62,17 @@ public final class SplitFinder {
       end = span.end().compareTo(end) > 0 ? span.end() : end;
     }
     if (isCommit) {
-      keep(commits, new KeySpan(start, end), COMMITS_MAX);
+      keep(commits, withOtherRanges(new KeySpan(start, end), form), COMMITS_MAX);
     }
     if (hot) {
       keep(samples, new Sample(start, end, writes), SAMPLES_MAX);
     }
+  }
+
+  private static KeySpan withOtherRanges(KeySpan here, @Nullable CommitForm form) {
+    return form instanceof CommitForm.Stage stage
+        ? stage.writes().stream().map(it -> KeySpan.of(it.key())).reduce(here, KeySpan::hull)
+        : here;
   }
 
   private static <T> void keep(Deque<T> newest, T sample, int max) {
@@ -74,9 +82,8 @@ public final class SplitFinder {
     newest.addLast(sample);
   }
 
-  /** From the first to the last key of the commits that were sampled last. */
-  public List<KeySpan> commits() {
-    return List.copyOf(commits);
+  public CommitSample commits() {
+    return new CommitSample(List.copyOf(commits));
   }
 
   /** Returns the confirmed key, or null. */

@@ -1,11 +1,11 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.CommitSample;
 import io.massifdb.rangestore.load.LoadSettings;
 import io.massifdb.rangestore.load.SplitFinder;
 import java.util.Arrays;
@@ -104,7 +104,7 @@ final class LoadMeter {
     }
   }
 
-  List<KeySpan> sampledCommits() {
+  CommitSample sampledCommits() {
     lock.lock();
     try {
       return finder.commits();

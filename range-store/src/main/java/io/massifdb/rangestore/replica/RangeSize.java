@@ -124,7 +124,7 @@ public final class RangeSize {
   }
 
   /** The statistics of a part of the range; an estimate if both it and the rest are large. */
-  RangeStatistics of(KeySpan span) throws InterruptedException {
+  public RangeStatistics of(KeySpan span) throws InterruptedException {
     try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
       RangeState stored = RangeState.read(snapshot, replica.range());
       SpanMeasure measure =

@@ -21,6 +21,7 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.RangeLoad;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
+import io.massifdb.rangestore.load.CommitSample;
 import io.massifdb.rangestore.load.SplitFinder;
 import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.loop.ReplicaGroup;
@@ -167,8 +168,7 @@ public final class Replica {
     load.noteBusy(services.clock().monotonicNanos());
   }
 
-  /** From the first to the last key of some recent commits. */
-  public List<KeySpan> sampledCommits() {
+  public CommitSample sampledCommits() {
     return load.sampledCommits();
   }
 
