@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
 # Transfers on three nodes and on six, with one tenant for each node and every node held to the same share of a core.
+# Both clusters run at once, since a share buys less when the machine is busier, and its speed changes by the minute.
 # Fails if six nodes gain less than 1.6 times. Needs Linux, root for the control groups, psql and pgbench.
 #
 #   benchmarks/src/main/sh/scale-out.sh
 #
-# SHARE_PERCENT: of a core, for each node (25). WINDOW: seconds (10).
+# SHARE_PERCENT: of a core, for each node (15). WINDOW: seconds (10).
 set -euo pipefail
-[ $# = 0 ] || { sed -n '2,7s/^# \{0,1\}//p' "$0" >&2; exit 2; }
+[ $# = 0 ] || { sed -n '2,8s/^# \{0,1\}//p' "$0" >&2; exit 2; }
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-share=${SHARE_PERCENT:-25}
+share=${SHARE_PERCENT:-15}
 window=${WINDOW:-10}
 connections=32
 accounts=20000
@@ -35,19 +36,25 @@ limit() { # PID
   echo "$1" >"$group/cgroup.procs"
 }
 
-url() { # TENANT
-  local addresses
-  IFS=, read -ra addresses <<<"$hosts"
-  echo "postgresql://massif@${addresses[$1 % ${#addresses[@]}]}/tenant$1?sslmode=disable"
-}
-
 sql() { psql -XqAt -v ON_ERROR_STOP=1 "$@"; }
 
-load() { # TENANT
-  sql "postgresql://massif@${hosts%%,*}/massif" -c "CREATE DATABASE tenant$1"
-  sql "$(url "$1")" -c 'CREATE TABLE account (id int PRIMARY KEY, balance bigint NOT NULL)' \
-    -c 'ALTER TABLE account SPLIT AT VALUES (0)' \
-    -c "INSERT INTO account SELECT i, 0 FROM generate_series(1, $accounts) i" >/dev/null
+# For each tenant: its URL, the id of the node there, and the size of its cluster.
+urls=() homes=() sizes=()
+
+start_cluster() { # NODES
+  local work=$work/cluster$1 addresses node
+  mkdir "$work"
+  massif_start "$1"
+  IFS=, read -ra addresses <<<"$hosts"
+  for node in "${!addresses[@]}"; do
+    urls+=("postgresql://massif@${addresses[node]}/tenant$node?sslmode=disable")
+    homes+=("$(massif_node_id "$node")")
+    sizes+=("$1")
+    sql "postgresql://massif@${addresses[0]}/massif" -c "CREATE DATABASE tenant$node"
+    sql "${urls[-1]}" -c 'CREATE TABLE account (id int PRIMARY KEY, balance bigint NOT NULL)' \
+      -c 'ALTER TABLE account SPLIT AT VALUES (0)' \
+      -c "INSERT INTO account SELECT i, 0 FROM generate_series(1, $accounts) i" >/dev/null
+  done
 }
 
 cat >"$work/transfer" <<SCRIPT
@@ -60,58 +67,58 @@ SELECT balance FROM account WHERE id = :payer;
 COMMIT;
 SCRIPT
 
-# Prints the transfers a second of all tenants.
 run() { # SECONDS
   local tenant client clients=()
-  for ((tenant = 0; tenant < tenants; tenant++)); do
-    pgbench -n -M prepared -c "$connections" -T "$1" --max-tries 0 -f "$work/transfer" "$(url "$tenant")" \
-      >"$work/pgbench$tenant.log" 2>&1 &
+  for tenant in "${!urls[@]}"; do
+    pgbench -n -M prepared -c "$connections" -T "$1" --max-tries 0 -f "$work/transfer" "${urls[tenant]}" \
+      >"$work/pgbench${sizes[tenant]}-$tenant.log" 2>&1 &
     clients+=($!)
   done
-  for client in "${clients[@]}"; do wait "$client" || return; done
-  awk '/^tps/ {sum += $3} END {printf "%d\n", sum}' "$work"/pgbench*.log
+  for client in "${clients[@]}"; do wait "$client"; done
+}
+
+# Prints the transfers a second of a cluster in the last run.
+rate() { # NODES
+  awk '/^tps/ {sum += $3} END {printf "%d\n", sum}' "$work/pgbench$1"-*.log
 }
 
 are_at_home() {
-  local tenant node
-  for ((tenant = 0; tenant < tenants; tenant++)); do
-    node=$(massif_node_id "$tenant")
-    [ "$(sql "$(url "$tenant")" -c "SELECT leaseholder FROM massif_ranges_of('account') WHERE start_key = '(0)'")" = "$node" ] ||
-      return
+  local tenant query="SELECT leaseholder FROM massif_ranges_of('account') WHERE start_key = '(0)'"
+  for tenant in "${!urls[@]}"; do
+    [ "$(sql "${urls[tenant]}" -c "$query")" = "${homes[tenant]}" ] || return
   done
 }
 
 # Until the allocator has moved each tenant's lease to the node of its clients.
 warm_up() {
-  local limit=$((SECONDS + 180))
-  run 20 >/dev/null
+  local limit=$((SECONDS + 240))
+  run 60
   until are_at_home; do
     [ "$SECONDS" -lt "$limit" ] || { echo "the leases do not follow the clients" >&2; exit 1; }
-    run 10 >/dev/null
+    run 10
   done
 }
 
-# Sets 'rate' to the median of three windows.
-measure() { # NODES
-  local tenant pid used began tenants=$1
-  massif_start "$1"
-  for ((tenant = 0; tenant < tenants; tenant++)); do load "$tenant"; done
-  warm_up
-  for pid in "${pids[@]}"; do limit "$pid"; done
-  used=$(processor_micros "${pids[@]}") began=$(date +%s%6N)
-  for _ in 1 2 3; do run "$window"; done >"$work/rates"
-  used=$((($(processor_micros "${pids[@]}") - used) * 100 / ($(date +%s%6N) - began) / $1))
-  rate=$(sort -n "$work/rates" | sed -n 2p)
-  echo "$1 nodes: $rate transfers a second (windows: $(xargs <"$work/rates")); a node used $used% of a core"
-  for ((tenant = 0; tenant < tenants; tenant++)); do
-    [ "$(sql "$(url "$tenant")" -c 'SELECT sum(balance) FROM account')" = 0 ] ||
-      { echo "the balances of tenant $tenant do not add up" >&2; exit 1; }
+measure() {
+  local three six began
+  three=$(processor_micros "${pids[@]:0:3}") six=$(processor_micros "${pids[@]:3}") began=$(date +%s%6N)
+  for _ in 1 2 3 4 5; do
+    run "$window"
+    echo "$(rate 3) $(rate 6)" |
+      awk '{printf "%.2f times: %d transfers a second on three nodes, %d on six\n", $2 / $1, $1, $2}' | tee -a "$work/gains"
   done
-  massif_kill
+  local percent=$((($(date +%s%6N) - began) / 100))
+  echo "three nodes used $((($(processor_micros "${pids[@]:0:3}") - three) / percent))% of a core," \
+    "six used $((($(processor_micros "${pids[@]:3}") - six) / percent))%"
 }
 
 echo "$(massif_version); $(machine); each node gets $share% of a core"
-measure 3
-of_three=$rate
-measure 6
-awk -v three="$of_three" -v six="$rate" 'BEGIN {printf "gain: %.2f\n", six / three; exit six < 1.6 * three}'
+start_cluster 3
+start_cluster 6
+warm_up
+for pid in "${pids[@]}"; do limit "$pid"; done
+measure
+for url in "${urls[@]}"; do
+  [ "$(sql "$url" -c 'SELECT sum(balance) FROM account')" = 0 ] || { echo "the balances at $url do not add up" >&2; exit 1; }
+done
+sort -n "$work/gains" | awk 'NR == 3 {print "the median gain is " $1; exit $1 < 1.6}'
