@@ -20,6 +20,7 @@ class CrossedBorderTest {
     client = world.connect(world.cluster().oracle(), "client");
     client.query("SET CLUSTER SETTING range.split_size = '1MiB'");
     client.query("SET CLUSTER SETTING range.merge_delay = '5s'");
+    client.query("SET CLUSTER SETTING range.split_load = 200"); // Both sides count as busy.
     world.sleep(Duration.ofSeconds(5));
     fill("earlier", before);
     fill("debit", debit);

@@ -11,6 +11,7 @@ import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** What the right side of a merge does when the left one asks; see {@link MergeExecution}. */
@@ -45,10 +46,20 @@ final class MergeRightSide {
 
   /** Every replica is asked, so the one that serves the load is among them. */
   private BatchResult probe(RangeState state) {
-    if (replica.wasBusy()) {
+    if (replica.wasBusy() && !hasLeaderOfLeftSide()) {
       return refused("the right side is busy");
     }
     return isThere(state) ? done() : refused("the left side is not here");
+  }
+
+  /** A node that serves both sides knows their load, and may want to merge them because of it. */
+  private boolean hasLeaderOfLeftSide() {
+    return replica
+        .host()
+        .replicaOf(asked.left())
+        .flatMap(left -> left.group().leader())
+        .filter(node -> replica.group().leader().equals(Optional.of(node)))
+        .isPresent();
   }
 
   private boolean isThere(RangeState state) {
