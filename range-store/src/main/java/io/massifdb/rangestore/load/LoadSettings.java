@@ -19,7 +19,8 @@ public final class LoadSettings {
           Duration.ofMinutes(5),
           Duration.ofSeconds(1),
           Duration.ofDays(7),
-          "how long a range is not merged after it had an eighth of range.split_load");
+          "how long a small range is not merged after it had an eighth of range.split_load, and the"
+              + " least time between moves of a border");
 
   private LoadSettings() {}
 }

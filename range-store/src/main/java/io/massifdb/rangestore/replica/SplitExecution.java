@@ -18,6 +18,8 @@ import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Splits a range in two (R11): evaluated under an exclusive latch on the whole range, which is held
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * side is read or written by the old lease once its new group may live elsewhere (F21).
  */
 final class SplitExecution {
+  private static final Logger LOG = LoggerFactory.getLogger(SplitExecution.class);
+
   private final Replica replica;
   private final Key at;
   private final boolean byHand;
@@ -75,6 +79,7 @@ final class SplitExecution {
         var _ = proposal.whenComplete((_, _) -> guard.release());
       }
     }
+    LOG.info("split proposed: left={} right={}", replica.range(), id);
     return outcome(proposal);
   }
 
