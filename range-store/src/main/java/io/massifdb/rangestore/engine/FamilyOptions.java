@@ -53,6 +53,12 @@ final class FamilyOptions {
     };
   }
 
+  /** The default family holds one key, the marker of {@link DurableFlush}. */
+  static ColumnFamilyOptions ofDefault(Cache cache) {
+    return options(new ColumnFamilyOptions(), cache, SMALL_BLOCK_BYTES)
+        .setWriteBufferSize(64 << 10);
+  }
+
   /** RocksDB compacts each file in which half of some run of entries are tombstones. */
   private static ColumnFamilyOptions compactingTombstones() {
     Properties properties = new Properties();

@@ -58,6 +58,7 @@ public final class RocksEngine implements Engine {
   private final RocksDB database;
   private final ColumnFamilyHandle[] handles;
   private final SstFiles files;
+  private final DurableFlush durableFlush;
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final ReadOptions readOptions = new ReadOptions();
   private final ConcurrentLinkedDeque<BoundedOptions> pool = new ConcurrentLinkedDeque<>();
@@ -82,6 +83,7 @@ public final class RocksEngine implements Engine {
     this.natives = natives;
     this.database = database;
     this.handles = opened.toArray(ColumnFamilyHandle[]::new);
+    this.durableFlush = keep(natives, new DurableFlush(database, opened));
   }
 
   /** Opens or creates; throws {@link EngineFailure} with a message for the operator. */
@@ -161,14 +163,13 @@ public final class RocksEngine implements Engine {
         .setParanoidChecks(true);
   }
 
-  /** In the order of the ids; the default family (0) is there because RocksDB insists. */
+  /** In the order of the ids; the default family (0) holds only the marker of flushes. */
   private static List<ColumnFamilyDescriptor> descriptors(
       RocksSettings settings, Cache cache, List<AutoCloseable> natives) {
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
     descriptors.add(
         new ColumnFamilyDescriptor(
-            RocksDB.DEFAULT_COLUMN_FAMILY,
-            keep(natives, new ColumnFamilyOptions().setWriteBufferSize(64 << 10))));
+            RocksDB.DEFAULT_COLUMN_FAMILY, keep(natives, FamilyOptions.ofDefault(cache))));
     for (Family family : Family.values()) {
       ColumnFamilyOptions options =
           keep(natives, FamilyOptions.of(family, cache, settings.writeBufferBytes()));
@@ -321,17 +322,20 @@ public final class RocksEngine implements Engine {
 
   @Override
   public void flush() {
-    flush(true);
+    enter();
+    try {
+      durableFlush.run();
+    } catch (RocksDBException e) {
+      throw failure("flushing the store failed", e);
+    } finally {
+      exit();
+    }
   }
 
   @Override
   public void startFlush() {
-    flush(false);
-  }
-
-  private void flush(boolean waits) {
     enter();
-    try (FlushOptions options = new FlushOptions().setWaitForFlush(waits)) {
+    try (FlushOptions options = new FlushOptions().setWaitForFlush(false)) {
       database.flush(options, List.of(handles));
     } catch (RocksDBException e) {
       throw failure("flushing the store failed", e);

@@ -30,7 +30,7 @@ final class RocksProperties {
       writtenGib += number(compactions, "compaction.Sum.WriteGB");
     }
     Map<String, String> writes = database.getMapProperty("rocksdb.dbstats");
-    // The families share one cache; the default family, which is never used, has its own.
+    // The families share one cache.
     ColumnFamilyHandle any = families[families.length - 1];
     return new EngineStatistics(
         database.getAggregatedLongProperty("rocksdb.total-sst-files-size"),

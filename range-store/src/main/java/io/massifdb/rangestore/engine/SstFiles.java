@@ -17,6 +17,7 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
+import org.rocksdb.Status;
 
 /** Builds SST files and hands them to RocksDB, through a folder of temporary files. Thread-safe. */
 final class SstFiles implements AutoCloseable {
@@ -72,11 +73,31 @@ final class SstFiles implements AutoCloseable {
     Path path = newPath();
     try {
       Files.write(path, file);
-      database.ingestExternalFile(family, List.of(path.toString()), ingestion);
+      boolean ingested;
+      do {
+        ingested = tryToIngest(database, family, path);
+      } while (!ingested);
     } catch (RocksDBException | IOException e) {
       throw new EngineFailure("ingesting an SST file failed: " + e.getMessage(), e);
     } finally {
       delete(path);
+    }
+  }
+
+  /**
+   * RocksDB first flushes the keys that the file overlaps. Its wait for that flush can end with an
+   * earlier one (see {@link DurableFlush}); it then notices, changes nothing and asks for a retry.
+   */
+  private boolean tryToIngest(RocksDB database, ColumnFamilyHandle family, Path path)
+      throws RocksDBException {
+    try {
+      database.ingestExternalFile(family, List.of(path.toString()), ingestion);
+      return true;
+    } catch (RocksDBException e) {
+      if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.TryAgain) {
+        return false;
+      }
+      throw e;
     }
   }
 

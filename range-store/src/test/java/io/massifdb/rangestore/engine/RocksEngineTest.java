@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RocksEngineTest extends EngineContract {
   static final RocksSettings SMALL = new RocksSettings(8 << 20, 8 << 20, 1);
+  private static final RocksSettings ROOMY = new RocksSettings(64 << 20, 64 << 20, 1);
 
   @TempDir Path folder;
   private int copies;
@@ -94,6 +96,64 @@ class RocksEngineTest extends EngineContract {
       assertThat(list(crashed, Family.DATA, LOWEST, HIGHEST)).containsExactly("a=va");
       assertThat(list(crashed, Family.META, LOWEST, HIGHEST)).isEmpty();
     }
+  }
+
+  /// RocksDB's own wait ends with the earlier flush if the later one leaves families out. Whether
+  /// it does depends on addresses in memory, so the test opens several engines.
+  @Test
+  void aFlushIsDurableAlthoughAnEarlierOneIsRunning() {
+    for (int round = 0; round < 12; round++) {
+      Path store = folder.resolve("round" + round);
+      try (RocksEngine busy = RocksEngine.open(store, ROOMY)) {
+        startLongFlush(busy);
+        Family family = round % 2 == 0 ? Family.DATA : Family.META;
+        write(busy, family, "late");
+        busy.flush();
+        try (Engine crashed = RocksEngine.openDamaged(store, SMALL)) {
+          assertThat(crashed.get(family, "late".getBytes(UTF_8))).isNotNull();
+        }
+      }
+    }
+  }
+
+  /// A file that overlaps unflushed keys makes RocksDB flush, with the same faulty wait.
+  @Test
+  void aFileIsIngestedAlthoughAFlushIsRunning() {
+    byte[] key = "late".getBytes(UTF_8);
+    byte[] value = "ingested".getBytes(UTF_8);
+    for (int round = 0; round < 12; round++) {
+      try (RocksEngine busy = RocksEngine.open(folder.resolve("round" + round), ROOMY)) {
+        byte[] file = busy.buildFile(sink -> sink.accept(key, value));
+        startLongFlush(busy);
+        write(busy, Family.DATA, "late");
+        busy.ingest(file);
+        assertThat(busy.get(Family.DATA, key)).isEqualTo(value);
+      }
+    }
+  }
+
+  /// Leaves the families with different numbers of flushes behind them, as in a store at work.
+  private static void startLongFlush(Engine engine) {
+    for (int i = 0; i < 2; i++) {
+      write(engine, Family.DATA, "early");
+      write(engine, Family.META, "early");
+      engine.flush();
+    }
+    WriteBatch many = new WriteBatch();
+    for (int i = 0; i < 50_000; i++) {
+      many.put(Family.DATA, ("key" + i).getBytes(UTF_8), new byte[20]);
+    }
+    engine.write(many);
+    for (Family family : Family.values()) {
+      write(engine, family, "early");
+    }
+    engine.startFlush();
+  }
+
+  private static void write(Engine engine, Family family, String key) {
+    WriteBatch batch = new WriteBatch();
+    batch.put(family, key.getBytes(UTF_8), new byte[1]);
+    engine.write(batch);
   }
 
   @Test
