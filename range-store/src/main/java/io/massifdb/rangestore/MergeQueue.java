@@ -4,13 +4,13 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.rangestore.replica.MergeFit;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.replica.StoreServices;
 import java.time.Duration;
@@ -159,12 +159,11 @@ final class MergeQueue {
   }
 
   private boolean mayMerge(Neighbours pair) {
-    return pair.span().start().compareTo(Keys.TABLES_START) >= 0
+    return MergeFit.fits(pair.leftRange(), pair.rightRange())
         && pair.left().isLeaseholder()
         && !pair.left().isMerging()
         && !pair.right().isMerging()
         && !pair.right().isKeptApart()
-        && pair.areOnSameNodes()
         && !isBorder.test(pair.border());
   }
 

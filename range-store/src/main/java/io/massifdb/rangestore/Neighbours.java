@@ -2,12 +2,9 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeStatistics;
-import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.rangestore.replica.Replica;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A store's replicas of two adjacent ranges, with the descriptors that they had when they were
@@ -33,14 +30,5 @@ record Neighbours(
 
   RangeStatistics statistics() {
     return left.size().statistics().plus(right.size().statistics());
-  }
-
-  /// Only such ranges can be merged.
-  boolean areOnSameNodes() {
-    return nodes(leftRange).equals(nodes(rightRange));
-  }
-
-  private static List<NodeId> nodes(RangeDescriptor range) {
-    return range.replicas().stream().map(ReplicaDescriptor::node).sorted().toList();
   }
 }

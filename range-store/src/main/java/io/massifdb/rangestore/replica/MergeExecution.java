@@ -4,12 +4,10 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeStatistics;
-import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.KeptHistory;
@@ -76,7 +74,7 @@ final class MergeExecution {
     }
     RangeDescriptor left = replica.state().descriptor();
     RangeDescriptor right = replica.host().rightOf(left).orElse(null);
-    if (right == null || !fits(left, right)) {
+    if (right == null || !MergeFit.fits(left, right)) {
       return new BatchResult.Answers(
           List.of(
               new Answer.Refused(
@@ -101,19 +99,6 @@ final class MergeExecution {
         List.of(
             new Answer.Refused(
                 Answer.Reason.INVALID, "one range must keep history that the other has given up")));
-  }
-
-  /** Only tables' ranges are merged, and only when every node of the one has the other. */
-  private static boolean fits(RangeDescriptor left, RangeDescriptor right) {
-    return left.span().start().compareTo(Keys.TABLES_START) >= 0
-        && left.span().end().equals(right.span().start())
-        && nodes(left).equals(nodes(right))
-        && left.replicas().stream().noneMatch(ReplicaDescriptor::learner)
-        && right.replicas().stream().noneMatch(ReplicaDescriptor::learner);
-  }
-
-  private static List<NodeId> nodes(RangeDescriptor range) {
-    return range.replicas().stream().map(ReplicaDescriptor::node).sorted().toList();
   }
 
   private BatchResult merge(Tenure tenure) throws InterruptedException {
@@ -212,7 +197,7 @@ final class MergeExecution {
     boolean frozen =
         other != null
             && other.merge().equals(new MergeState.Frozen(left.id(), attempt))
-            && fits(replica.state().descriptor(), other.descriptor());
+            && MergeFit.fits(replica.state().descriptor(), other.descriptor());
     return frozen ? other : null;
   }
 
@@ -241,7 +226,7 @@ final class MergeExecution {
 
   /** Null when every node of the right side has done the step; else who has not, and why. */
   private @Nullable String onEveryNode(MergeStep step, Deadline until) throws InterruptedException {
-    List<NodeId> nodes = nodes(right);
+    List<NodeId> nodes = MergeFit.nodes(right);
     Function<NodeId, CompletableFuture<BatchResult>> ask =
         node -> {
           CompletableFuture<BatchResult> answer = new CompletableFuture<>();
