@@ -63,6 +63,7 @@ public final class CardinalityEstimator {
       case PartialAggregate partial -> partialGroups(partial);
       case Limit limit -> limited(rows(limit.input()), limit.limit());
       case TopN top -> limited(rows(top.input()), top.limit());
+      case PhysicalPlan.SystemTableScan scan -> scan.access().rows();
       case Values values -> values.rows().size();
       case KeyLookup lookup ->
           Math.max(1, rows(lookup.input()) * share(lookup.condition(), lookupColumns(lookup)));

@@ -101,7 +101,7 @@ final class ExplainTree {
           "Lock Rows on " + String.join(", ", Each.map(lock.locked(), LockedTable::name));
       case PhysicalPlan.Append append -> "Append on " + append.tableName();
       case PhysicalPlan.PartitionedWrite write -> title(write.statement());
-      case SystemTableScan scan -> "System Scan on " + scan.table();
+      case SystemTableScan scan -> "System Scan on " + scan.table() + scan.access().describe();
       case FunctionScan scan -> "Function Scan on " + RoutineFunctions.shownName(scan.function());
       case Values values -> values.rows().isEmpty() ? "Empty Result" : "Values Scan";
       case Compute compute -> compute.projections() == null ? "Filter" : "Project";

@@ -162,13 +162,12 @@ public sealed interface PhysicalPlan {
   /// A table of the catalogue, computed at the gateway.
   ///
   /// @param ordinals which of the table's columns are delivered
-  /// @param relation the oid of the only relation whose rows pass the filter above; null for any
   record SystemTableScan(
       List<OutputColumn> columns,
       String schema,
       String table,
       List<Integer> ordinals,
-      @Nullable Expression relation)
+      SystemAccess access)
       implements Leaf {
     public SystemTableScan {
       columns = List.copyOf(columns);

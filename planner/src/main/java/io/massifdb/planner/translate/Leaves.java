@@ -27,7 +27,6 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
 import io.massifdb.planner.plan.PhysicalPlan.StoredScan;
-import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
@@ -98,7 +97,7 @@ public final class Leaves {
     if (system == null) {
       throw new AssertionError("neither a table nor a system table: " + table);
     }
-    return systemScan(system, RelTranslator.withColumns(needed, conditions), conditions);
+    return SystemReads.of(system, catalog, RelTranslator.withColumns(needed, conditions), conditions);
   }
 
   public TableLayout layout(TableDescriptor table) {
@@ -249,26 +248,6 @@ public final class Leaves {
     LookupTarget lookup =
         locking.locks() ? null : new LookupTarget(read, shown, planned.cost() + conflicts);
     return new Piece(plan, positions, estimator.rows(plan), lookup);
-  }
-
-  private static Piece systemScan(
-      SystemTable table, SortedSet<Integer> needed, List<Expression> conditions) {
-    List<OutputColumn> columns = new ArrayList<>();
-    int[] positions = new int[table.columns().size()];
-    Arrays.fill(positions, Piece.ABSENT);
-    for (int column : needed) {
-      positions[column] = columns.size();
-      columns.add(
-          new OutputColumn(table.columns().get(column).name(), table.columns().get(column).type()));
-    }
-    PhysicalPlan plan =
-        new SystemTableScan(
-            columns,
-            table.schema(),
-            table.name(),
-            List.copyOf(needed),
-            RelationOids.of(table, conditions));
-    return RelTranslator.filtered(new Piece(plan, positions, 100), conditions);
   }
 
   Piece function(TableFunctionScan scan, RexTranslator rex) {

@@ -54,7 +54,7 @@ public final class SystemTableOperator implements Operator {
   }
 
   private @Nullable Object relation() {
-    Expression relation = plan.relation();
+    Expression relation = plan.access().relation();
     try {
       return relation == null ? null : Evaluator.evaluateConstant(relation, scope);
     } catch (SqlException _) {
