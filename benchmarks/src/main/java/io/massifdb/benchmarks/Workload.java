@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
       CompareCommand.class,
       TpccCommand.class,
       TpchCommand.class,
+      EverydayCommand.class,
       LogNodeCommand.class,
       LogLoadCommand.class
     })

@@ -43,7 +43,7 @@ final class Arrows {
     arrows.put("junit", List.of("embedded"));
     arrows.put("shell", List.of("jdbc"));
     arrows.put("simulation", List.of("server", "testkit", "jdbc"));
-    arrows.put("benchmarks", List.of("server", "testkit", "jdbc"));
+    arrows.put("benchmarks", List.of("server", "testkit", "jdbc", "sqllogictest"));
     arrows.put(
         "distribution", List.of("server", "shell", "sqllogictest", "benchmarks", "simulation"));
     return arrows;

@@ -97,7 +97,8 @@ public final class Leaves {
     if (system == null) {
       throw new AssertionError("neither a table nor a system table: " + table);
     }
-    return SystemReads.of(system, catalog, RelTranslator.withColumns(needed, conditions), conditions);
+    return SystemReads.of(
+        system, catalog, RelTranslator.withColumns(needed, conditions), conditions);
   }
 
   public TableLayout layout(TableDescriptor table) {

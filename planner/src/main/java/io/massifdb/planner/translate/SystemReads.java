@@ -17,7 +17,10 @@ final class SystemReads {
   private SystemReads() {}
 
   static Piece of(
-      SystemTable table, CatalogSnapshot catalog, SortedSet<Integer> needed, List<Expression> conditions) {
+      SystemTable table,
+      CatalogSnapshot catalog,
+      SortedSet<Integer> needed,
+      List<Expression> conditions) {
     List<OutputColumn> columns = new ArrayList<>();
     int[] positions = new int[table.columns().size()];
     Arrays.fill(positions, Piece.ABSENT);

@@ -1,5 +1,6 @@
 package io.massifdb.sqllogictest.fuzz;
 
+import io.massifdb.sqllogictest.everyday.QueryFile;
 import io.massifdb.sqllogictest.fuzz.Comparison.Verdict;
 import io.massifdb.sqllogictest.fuzz.Pair.Finding;
 import java.io.IOException;
@@ -7,6 +8,8 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,7 +44,10 @@ import picocli.CommandLine.Option;
  *
  * <p>With {@code --interleavings} several connections take turns ({@link InterleavingCampaign}).
  *
- * <p>Exit code 0: no difference; 1: some; 2: bad usage.
+ * <p>With {@code --orm} or {@code --query-file} the rows read are compared too ({@link
+ * OrmCampaign}).
+ *
+ * <p>Exit code 0: no difference; 1: some; 2: bad usage; 3: no difference, but too many rows read.
  */
 @Command(
     name = "fuzz",
@@ -52,7 +58,15 @@ import picocli.CommandLine.Option;
       "",
       "The databases get a schema called fuzz, which is dropped first.",
       "--schemas drops and creates the databases fuzz_case and fuzz_copy",
-      "and the roles fuzz_ann, fuzz_bob and fuzz_eve."
+      "and the roles fuzz_ann, fuzz_bob and fuzz_eve.",
+      "",
+      "--orm and --query-file need databases that nobody else uses meanwhile.",
+      "They exit with 3 if all answers agree but a query reads too many rows.",
+      "In a query file a statement ends with a line that ends in a semicolon.",
+      "A line '-- name: NAME' starts a query: its statements run in a transaction",
+      "that is rolled back, and the last one is compared. Statements before the",
+      "first name run once. Without names every statement is a query. A query",
+      "whose ORDER BY or LIMIT leaves the rows open can show as a difference."
     })
 public final class Fuzz implements Callable<Integer> {
   private static final int CASES_PER_BATCH = 100;
@@ -116,6 +130,22 @@ public final class Fuzz implements Callable<Integer> {
               + " --postgres-url.")
   private @Nullable Integer interleavings;
 
+  @Option(
+      names = "--orm",
+      description =
+          "Generate the queries of ORMs on indexed tables. Also report, with both plans, each for"
+              + " which MassifDB reads more than 200 rows and over ten times as many as PostgreSQL."
+              + " Needs --postgres-url.")
+  private boolean orm;
+
+  @Option(
+      names = "--query-file",
+      paramLabel = "FILE",
+      description =
+          "Check the queries of a file as --orm does, on tables that you have loaded into both"
+              + " databases.")
+  private @Nullable Path queryFile;
+
   @Mixin private CrossCampaign.Options crossed = new CrossCampaign.Options();
 
   private final PrintStream out;
@@ -154,6 +184,9 @@ public final class Fuzz implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException, IOException {
+    if (orm || queryFile != null) {
+      return compareRowsRead();
+    }
     if (interleavings != null) {
       return interleave(interleavings);
     }
@@ -184,6 +217,32 @@ public final class Fuzz implements Callable<Integer> {
     allowed.forEach((why, count) -> out.printf("  allowed: %s: %d%n", why, count));
     different.forEach((kind, count) -> out.printf("  DIFFERENT: %s: %d%n", kind, count));
     return different.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private int compareRowsRead() throws SQLException {
+    if (postgresUrl == null
+        || dml
+        || missing
+        || !forms.isEmpty()
+        || interleavings != null
+        || crossed.schemas != 0) {
+      System.err.println(
+          "fuzz: --orm and --query-file need --postgres-url and take none of --dml, --forms,"
+              + " --missing, --interleavings and --schemas");
+      return CommandLine.ExitCode.USAGE;
+    }
+    OrmCampaign campaign = new OrmCampaign(postgresUrl, url, kinds, out);
+    if (queryFile == null) {
+      return campaign.generate(seed, firstBatch, queries, !noShrink);
+    }
+    QueryFile file;
+    try {
+      file = QueryFile.parse(Files.readString(queryFile));
+    } catch (IOException | IllegalArgumentException e) {
+      System.err.println("fuzz: cannot read " + queryFile + ": " + e);
+      return CommandLine.ExitCode.USAGE;
+    }
+    return campaign.replay(file);
   }
 
   private int interleave(int cases) throws SQLException {

@@ -1,0 +1,154 @@
+package io.massifdb.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.massifdb.benchmarks.Workload;
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.sqllogictest.everyday.EverydaySuite;
+import io.massifdb.sqllogictest.fuzz.Fuzz;
+import io.massifdb.testkit.ThrowawayPostgres;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The queries of ORMs on an embedded node and on PostgreSQL: generated ones, those of a file, and
+/// those of the benchmark.
+///
+/// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.queries=K` generates others.
+class GeneratedOrmQueriesTest {
+  private static final int READS_TOO_MUCH = 3;
+
+  private static ThrowawayPostgres postgres;
+  private static EmbeddedCluster cluster;
+
+  @TempDir private Path folder;
+
+  private record Report(int exit, String text) {}
+
+  @BeforeAll
+  static void start() {
+    Optional<ThrowawayPostgres> started = ThrowawayPostgres.start();
+    assumeTrue(started.isPresent(), "PostgreSQL 15 is not installed");
+    postgres = started.orElseThrow();
+    cluster = EmbeddedCluster.start(1, 0, 0, null);
+  }
+
+  @AfterAll
+  static void stop() {
+    try (ThrowawayPostgres _ = postgres;
+        EmbeddedCluster _ = cluster) {
+      // Both are closed, if they were started.
+    }
+  }
+
+  /// Some generated queries still read too much. [EverydayQueriesTest] guards the rows read.
+  @Test
+  void generatedQueriesAreAnsweredAsByPostgresql() {
+    Report report =
+        fuzz(
+            "--orm",
+            "--kinds=DIFFERENT",
+            "--seed=" + System.getProperty("massif.fuzz.seed", "1"),
+            "--queries=" + System.getProperty("massif.fuzz.queries", "400"));
+    System.out.print(report.text().substring(Math.max(0, report.text().lastIndexOf("seed "))));
+    assertThat(report.exit()).as(report.text()).isIn(0, READS_TOO_MUCH);
+    assertThat(report.text()).doesNotContain("refused by both with 42");
+  }
+
+  @Test
+  void aFileIsCheckedForRowsReadAndForAnswers() throws IOException, SQLException {
+    String table = "CREATE TABLE t AS SELECT g AS id, g AS v FROM generate_series(1, 5000) g";
+    execute(massifUrl(), table, "CREATE INDEX ON t (id)", "ANALYZE t");
+    execute(postgresUrl(), table, "CREATE INDEX ON t (id)", "CREATE INDEX ON t (v)", "ANALYZE t");
+
+    Report good = replay("DELETE FROM t WHERE id = 7;\nSELECT v FROM t\nWHERE id = 7;\n");
+    assertThat(good).isEqualTo(new Report(0, "2 queries\n"));
+
+    Report costly =
+        replay(
+            """
+            SET TimeZone = 'UTC';
+            -- name: indexed
+            SELECT v FROM t WHERE id = 7;
+            -- name: scanned
+            DELETE FROM t WHERE id = 8;
+            SELECT id FROM t WHERE v = 7;
+            """);
+    assertThat(costly.exit()).isEqualTo(READS_TOO_MUCH);
+    assertThat(costly.text())
+        .contains("query scanned: reads too much", "PostgreSQL read 1 rows", "using t_v_idx")
+        .containsPattern("MassifDB read (4999|5000) rows:\n.*Table Scan on t")
+        .doesNotContain("query indexed");
+
+    execute(massifUrl(), "UPDATE t SET v = 0 WHERE id = 7");
+    Report wrong = replay("SELECT id FROM t WHERE id IN (6, 7) ORDER BY v;\n");
+    assertThat(wrong.exit()).isEqualTo(1);
+    assertThat(wrong.text()).contains("query 1: DIFFERENT: order");
+
+    assertThat(replay("-- name: empty\n").exit()).isEqualTo(2);
+  }
+
+  @Test
+  void theBenchmarkTimesQueriesAndComparesTheirAnswers() throws IOException, SQLException {
+    Path table = folder.resolve("table.md");
+    assertThat(benchmark("--init", "--scale=3", "--out=" + table)).isZero();
+    assertThat(Files.readString(table))
+        .containsPattern("\\| page_newest \\| [\\d.]+ \\| [\\d.]+ \\| [\\d.]+ \\|")
+        .contains("| update_page |", "Geometric mean of 2 ratios");
+
+    execute(massifUrl(), "UPDATE everyday.post SET title = 'changed' WHERE id = 3000");
+    assertThat(benchmark("--out=" + table)).isEqualTo(1);
+    assertThat(Files.readString(table)).containsOnlyOnce("answers differ");
+  }
+
+  private static int benchmark(String... options) {
+    List<String> arguments = new ArrayList<>();
+    arguments.addAll(List.of("everyday", "--massif", massifUrl(), "--postgres", postgresUrl()));
+    arguments.addAll(List.of("--queries=^(page_newest|update_page)$", "--warm-up=1", "--runs=3"));
+    arguments.addAll(List.of(options));
+    return Workload.run(arguments.toArray(String[]::new));
+  }
+
+  private Report replay(String queries) throws IOException {
+    return fuzz("--query-file=" + Files.writeString(folder.resolve("queries.sql"), queries));
+  }
+
+  private static Report fuzz(String... options) {
+    List<String> arguments =
+        new ArrayList<>(List.of("--url", massifUrl(), "--postgres-url", postgresUrl()));
+    arguments.addAll(List.of(options));
+    ByteArrayOutputStream report = new ByteArrayOutputStream();
+    try (PrintStream out = new PrintStream(report, true, StandardCharsets.UTF_8)) {
+      int exit = Fuzz.run(out, arguments.toArray(String[]::new));
+      return new Report(exit, report.toString(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static void execute(String url, String... statements) throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url)) {
+      EverydaySuite.execute(connection, List.of(statements));
+    }
+  }
+
+  private static String massifUrl() {
+    return "jdbc:massif://127.0.0.1:" + cluster.sqlPort(0) + "/massif?user=massif";
+  }
+
+  private static String postgresUrl() {
+    return "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/massif?user=massif";
+  }
+}
