@@ -4,6 +4,7 @@ import io.massifdb.execution.flow.BroadcastOperator;
 import io.massifdb.execution.flow.GatherOperator;
 import io.massifdb.execution.flow.ShuffledGatherOperator;
 import io.massifdb.execution.operator.AppendOperator;
+import io.massifdb.execution.operator.ChosenPartitions;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.CteRows;
 import io.massifdb.execution.operator.FunctionScanOperator;
@@ -15,7 +16,6 @@ import io.massifdb.execution.operator.RecursionOperator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.operator.SetDifferenceOperator;
 import io.massifdb.execution.operator.SingleRows;
-import io.massifdb.execution.operator.UnionAllOperator;
 import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.WithCtesOperator;
 import io.massifdb.execution.operator.WorkingTableOperator;
@@ -39,6 +39,8 @@ import io.massifdb.execution.operator.scan.PointGetOperator;
 import io.massifdb.execution.operator.scan.Retester;
 import io.massifdb.execution.operator.scan.ScanOperator;
 import io.massifdb.execution.operator.scan.SystemTableOperator;
+import io.massifdb.execution.operator.sort.IncrementalOperator;
+import io.massifdb.execution.operator.sort.MergeAppendOperator;
 import io.massifdb.execution.operator.sort.SortOperator;
 import io.massifdb.execution.operator.sort.TopNOperator;
 import io.massifdb.execution.operator.window.WindowOperator;
@@ -88,6 +90,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Values;
 import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.plan.PhysicalPlan.WithSteps;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
+import io.massifdb.planner.plan.SortKey;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -97,6 +100,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -181,7 +186,8 @@ public final class OperatorFactory {
           new PointGetOperator(get, batchRows(plan), context.data(), scope, context.parts());
       case KeyLookup lookup -> new KeyLookupOperator(lookup, input(lookup), context.data(), scope);
       case PhysicalPlan.LockRows lock -> lockRows(lock);
-      case PhysicalPlan.Append append -> new AppendOperator(append, this::create, scope);
+      case PhysicalPlan.Append append ->
+          appended(append, new ChosenPartitions(append, this::create, scope), append.mergeKeys());
       case PhysicalPlan.PartitionedWrite write -> partitionedWrite(write);
       case SystemTableScan scan -> new SystemTableOperator(scan, context, scope);
       case FunctionScan scan -> new FunctionScanOperator(scan, scope);
@@ -190,7 +196,7 @@ public final class OperatorFactory {
       case Compute compute -> new ComputeOperator(compute, input(compute), scope, context.parts());
       case ProjectSet project -> new ProjectSetOperator(project, create(project.input()), scope);
       case Aggregate aggregate ->
-          new AggregateOperator(aggregate, create(aggregate.input()), context);
+          incremental(aggregate, input -> new AggregateOperator(aggregate, input, context));
       case PartialAggregate(var _, IndexScan scan, var aggregation) ->
           new ScanOperator(scan, aggregation, context.data(), scope, context.profile());
       case PartialAggregate partial ->
@@ -199,12 +205,13 @@ public final class OperatorFactory {
       case PhysicalPlan.Shuffle shuffle -> create(shuffle.input());
       case PhysicalPlan.Broadcast broadcast ->
           new BroadcastOperator(measured(broadcast, create(broadcast.input())), broadcast.types());
-      case Sort sort -> new SortOperator(sort, create(sort.input()), context);
+      case Sort sort -> incremental(sort, input -> new SortOperator(sort, input, context));
       case TopN top -> new TopNOperator(top, create(top.input()), context);
       case Limit limit -> new LimitOperator(limit, create(limit.input()), scope);
       case DistinctOn distinct ->
           new DistinctOperator(distinct, distinct.keys(), create(distinct.input()), context);
-      case Window window -> new WindowOperator(window, create(window.input()), context);
+      case Window window ->
+          incremental(window, input -> new WindowOperator(window, input, context));
       case HashJoin join ->
           new SpillingHashJoin(join, create(join.left()), create(join.right()), context);
       case MergeJoin join ->
@@ -231,6 +238,17 @@ public final class OperatorFactory {
       case Delete delete ->
           new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
+  }
+
+  private Operator incremental(PhysicalPlan.Incremental plan, UnaryOperator<Operator> operation) {
+    return IncrementalOperator.of(plan, create(plan.input()), operation, evaluation);
+  }
+
+  private Operator appended(
+      PhysicalPlan plan, Supplier<List<Operator>> inputs, List<SortKey> mergeKeys) {
+    return mergeKeys.isEmpty()
+        ? new AppendOperator(inputs, evaluation)
+        : new MergeAppendOperator(inputs, plan.types(), mergeKeys, evaluation);
   }
 
   private int batchRows(PhysicalPlan plan) {
@@ -392,7 +410,7 @@ public final class OperatorFactory {
     List<Operator> inputs = plan.inputs().stream().map(this::create).toList();
     return switch (plan.kind()) {
       case UNION -> {
-        Operator all = new UnionAllOperator(inputs);
+        Operator all = appended(plan, () -> inputs, plan.mergeKeys());
         List<Integer> columns = IntStream.range(0, plan.columns().size()).boxed().toList();
         yield plan.all() ? all : new DistinctOperator(plan, columns, all, context);
       }

@@ -97,7 +97,11 @@ class MergeJoinTest {
         .isSorted()
         .hasSizeGreaterThan(5000);
     String left = "SELECT id, v FROM head LEFT JOIN line ON id = line_id ORDER BY id";
-    assertThat(explained(left)).contains("Merge Left Join", "Sort");
+    assertThat(explained(left)).contains("Merge Left Join").doesNotContain("Sort");
+    assertThat(DATABASE.run(left).rows())
+        .anyMatch(row -> row.getLast() == null)
+        .extracting(row -> Long.valueOf(row.getFirst()))
+        .isSorted();
   }
 
   /** One side's rows are not kept: the join needs no more than a batch and its matches. */

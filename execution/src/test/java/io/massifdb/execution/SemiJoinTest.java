@@ -69,7 +69,7 @@ class SemiJoinTest {
         "SELECT o.id FROM few o WHERE NOT EXISTS (SELECT 1 FROM many i WHERE i.a = o.a)"
             + " AND o.id > (SELECT avg(id) FROM few)";
     String plan = String.join("\n", database.explain(sql));
-    assertThat(plan.indexOf("Anti Join")).isBetween(0, plan.indexOf("> avg)"));
+    assertThat(plan.indexOf("Anti Join")).isBetween(0, plan.indexOf("id > outer"));
     assertThat(sorted(sql)).isEqualTo(sorted(sql.replace("(SELECT avg(id) FROM few)", "10.5")));
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator;
 
+import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
@@ -13,6 +14,9 @@ public final class LimitOperator implements Operator {
   private final EvaluationContext context;
   private long toSkip;
   private long toDeliver;
+
+  /// The last row within the limit, as long as rows that tie with it may follow.
+  private @Nullable Batch last;
 
   public LimitOperator(Limit plan, Operator input, EvaluationContext context) {
     this.plan = plan;
@@ -31,6 +35,7 @@ public final class LimitOperator implements Operator {
         Expressions.count(
             plan.limit(), SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE, "LIMIT", context);
     toDeliver = limit < 0 ? Long.MAX_VALUE : limit;
+    last = null;
     input.open();
   }
 
@@ -47,10 +52,31 @@ public final class LimitOperator implements Operator {
       int count = (int) Math.min(batch.size() - skipped, toDeliver);
       if (count > 0) {
         toDeliver -= count;
-        return batch.part(skipped, skipped + count);
+        if (toDeliver > 0 || plan.ties().isEmpty()) {
+          return batch.part(skipped, skipped + count);
+        }
+        BatchBuilder copy = new BatchBuilder(plan.types());
+        copy.append(batch.columns(), batch.row(skipped + count - 1));
+        Batch row = copy.take();
+        last = row;
+        return batch.part(skipped, endOfTies(batch, skipped + count, row));
       }
     }
-    return null;
+    Batch row = last;
+    Batch more = row == null ? null : input.next(1);
+    int end = row == null || more == null ? 0 : endOfTies(more, 0, row);
+    return more == null || end == 0 ? null : more.part(0, end);
+  }
+
+  private int endOfTies(Batch batch, int from, Batch row) {
+    RowOrder order = new RowOrder(plan.ties());
+    int end = from;
+    while (end < batch.size()
+        && order.compare(row.columns(), 0, batch.columns(), batch.row(end)) == 0) {
+      end++;
+    }
+    last = end == batch.size() ? row : null;
+    return end;
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.cost.PlanCosts;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -27,15 +28,16 @@ import org.jspecify.annotations.Nullable;
 /// - the union of what several indexes find for the operands of an OR;
 /// - the intersection of what two indexes find, when that saves enough fetches of rows;
 /// - the rows that inverted indexes find for the terms of conditions;
-/// - when only the first rows of an order are wanted, an index that has this order.
+/// - when only the first rows of an order are wanted, an index that has this order or its first
+///   keys.
 public final class AccessPaths {
   private static final double SPAN_COST = 2;
 
   /// A row compared with the last of those that are the first so far.
   private static final double SORT_COST = 1;
 
-  /// The wanted rows may lie later in an index than their share suggests.
-  private static final double CAUTION = 2;
+  /// For a larger share of the rows a full sort is as good, and it can run at the ranges.
+  private static final double INCREMENTAL_SHARE_MAX = 0.5;
 
   /// A scan of a whole table conflicts with every writer of the table, however small it is. So it
   /// competes as if it read at least so many rows, and an index that leads to a few rows wins.
@@ -48,12 +50,39 @@ public final class AccessPaths {
   /// @param output ordinals of the columns to deliver
   /// @param conjuncts over the ordinals
   /// @param generated what the hidden columns of indexes hold, by ordinal
+  /// @param exactPredicates the ordinals of the predicates that every entry of their index is sure
+  ///   to satisfy
   public record Read(
       TableLayout table,
       List<Integer> output,
       List<Expression> conjuncts,
       Locking locking,
-      Map<Integer, Expression> generated) {
+      Map<Integer, Expression> generated,
+      Set<Integer> exactPredicates) {
+    public Read(
+        TableLayout table,
+        List<Integer> output,
+        List<Expression> conjuncts,
+        Locking locking,
+        Map<Integer, Expression> generated) {
+      this(table, output, conjuncts, locking, generated, Set.of());
+    }
+
+    /// The conjuncts of a partial index's predicate, in the form that those of the read have.
+    List<Expression> predicate(IndexLayout index) {
+      return Each.map(
+          ExpressionTree.conjuncts(generated.get(index.condition())),
+          part -> IndexExpressions.replace(part, table, generated));
+    }
+
+    /// The conditions that an entry of the index may still fail.
+    List<Expression> openOn(IndexLayout index) {
+      if (!exactPredicates.contains(index.condition())) {
+        return conjuncts;
+      }
+      List<Expression> known = predicate(index);
+      return Each.filter(conjuncts, it -> !known.contains(it));
+    }
 
     /// The primary keys of the rows that pass other conditions.
     Read keysWhere(List<Expression> conditions) {
@@ -61,7 +90,12 @@ public final class AccessPaths {
       List<Expression> tested =
           Each.filter(conditions, it -> !(locking.locks() && ExpressionTree.isVolatile(it)));
       return new Read(
-          table, table.primary().keyOrdinals(), tested, locking.ofCandidates(), generated);
+          table,
+          table.primary().keyOrdinals(),
+          tested,
+          locking.ofCandidates(),
+          generated,
+          exactPredicates);
     }
 
     /// Conditions as they are tested on the entries of an index, which may be the primary one.
@@ -75,7 +109,7 @@ public final class AccessPaths {
     Read with(Set<Integer> ordinals) {
       Set<Integer> all = new LinkedHashSet<>(output);
       all.addAll(ordinals);
-      return new Read(table, List.copyOf(all), conjuncts, locking, generated);
+      return new Read(table, List.copyOf(all), conjuncts, locking, generated, exactPredicates);
     }
   }
 
@@ -85,12 +119,13 @@ public final class AccessPaths {
   private record Path(IndexLayout index, SpanBuilder.Spans spans, double seeks, double entries) {
     double cost(Read read, double share) {
       double each = !isDirect(read, index) ? 1 + JoinCosts.SEEK : index.primary() ? 1 : 0.9;
-      return seeks + entries * share * each;
+      return seeks
+          + share * (entries * each + JoinCosts.conflicts(index, spans.template(), entries));
     }
 
     double costWithConflicts(Read read) {
       boolean whole = spans.template().isAll() && index.condition() < 0;
-      return cost(read, 1) + (whole ? Math.max(0, WHOLE_SCAN_ROWS_MIN - entries) : 0);
+      return whole ? Math.max(cost(read, 1), WHOLE_SCAN_ROWS_MIN) : cost(read, 1);
     }
 
     PhysicalPlan keys(Read read) {
@@ -156,28 +191,37 @@ public final class AccessPaths {
       return first.limited(whole.plan());
     }
     double rows = estimator.rows(whole.plan());
-    PhysicalPlan ordered = inOrder(read, first, rows, whole.cost() + rows * SORT_COST);
+    double sorting = whole.cost() + rows * SORT_COST;
+    Ordered ordered = inOrder(read, first, rows, sorting);
+    if (ordered != null && ordered.order().keys() == first.keys().size()) {
+      return first.limited(ordered.read(read));
+    }
+    if (read.locking().locks()) {
+      PhysicalPlan keys = first(read.keysWhere(read.conjuncts()), first.expecting(first.count()));
+      return first.limited(TableReads.rows(read, keys, List.of()));
+    }
+    FirstRows ofOutput = ofRows.over(wide.output()::indexOf);
     if (ordered != null) {
-      return first.limited(ordered);
+      return ofOutput.of(ordered.read(wide), ordered.order().keys());
     }
-    if (!read.locking().locks()) {
-      PhysicalPlan nearest =
-          indexScans
-              ? NearestPaths.plan(wide, first, rows, whole.cost() + rows * SORT_COST, estimator)
-              : null;
-      return ofRows.over(wide.output()::indexOf).of(nearest == null ? whole.plan() : nearest);
-    }
-    Read keys = read.keysWhere(read.conjuncts()).with(ofRows.columns());
-    PhysicalPlan sorted = ofRows.over(keys.output()::indexOf).sorted(plan(keys).plan());
-    return first.limited(TableReads.rows(read, sorted, List.of()));
+    PhysicalPlan nearest =
+        indexScans ? NearestPaths.plan(wide, first, rows, sorting, estimator) : null;
+    return ofOutput.of(nearest == null ? whole.plan() : nearest, 0);
   }
 
-  /// All rows, by an index that has their order; null when none gives the first ones for that cost.
+  /// A path that has a wanted order, or its leading keys.
+  private record Ordered(Path path, IndexOrder order) {
+    PhysicalPlan read(Read read) {
+      return TableReads.by(read, path.index(), path.spans(), order.backward());
+    }
+  }
+
+  /// The path that gives the first rows at the least cost; null when each costs more than
+  /// `costMax`.
   ///
   /// @param rows of which the first are wanted, were everything read
-  public @Nullable PhysicalPlan inOrder(Read read, FirstRows first, double rows, double costMax) {
-
-    PhysicalPlan best = null;
+  private @Nullable Ordered inOrder(Read read, FirstRows first, double rows, double costMax) {
+    Ordered best = null;
     double bestCost = costMax;
     for (Path path : paths(read)) {
       IndexOrder order =
@@ -186,32 +230,48 @@ public final class AccessPaths {
               path.spans().template(),
               first.sortKeys(),
               ordinal -> read.table().columns().get(ordinal).nullable());
-      if (order == IndexOrder.OTHER) {
+      boolean complete = order.keys() == first.keys().size();
+      if (!complete && order.places().isEmpty()) {
         continue;
       }
-      double share = Math.min(1, CAUTION * first.count() / rows + passedOver(read, path, rows));
-      if (path.cost(read, share) <= bestCost) {
-        best = TableReads.by(read, path.index(), path.spans(), order == IndexOrder.BACKWARD);
-        bestCost = path.cost(read, share);
+      double share =
+          PlanCosts.CAUTION * first.count() / rows
+              + passedOver(read, path, rows)
+              + (complete ? 0 : shareOfTies(path, order));
+      double cost =
+          complete
+              ? path.cost(read, Math.min(1, share))
+              : path.cost(read.with(first.columns()), share) + rows * share * SORT_COST;
+      if (cost <= bestCost && (complete || share <= INCREMENTAL_SHARE_MAX)) {
+        best = new Ordered(path, order);
+        bestCost = cost;
       }
     }
     return best;
   }
 
-  /// The share of a path's entries before the first that passes. A condition on a column that grows
-  /// with the index, as times do with serial numbers, keeps rows that lie together: on average
-  /// behind half of the others.
+  /// The share of a path's entries that agree in the keys which it satisfies. An incremental sort
+  /// reads all that tie with the last wanted row.
+  private double shareOfTies(Path path, IndexOrder order) {
+    int keys = order.places().getLast() + 1;
+    return estimator.entriesPerKey(path.index(), keys) / path.entries();
+  }
+
+  /// The share of a path's entries before the first that passes.
   private double passedOver(Read read, Path path, double rows) {
     double ofCondition =
         read.conjuncts().stream()
             .filter(conjunct -> !path.spans().used().contains(conjunct))
-            .flatMap(conjunct -> ExpressionTree.columns(conjunct).stream())
+            .map(ExpressionTree::columns)
+            // The condition of a keyset page drops only ties of the index's own bound.
+            .filter(columns -> !columns.contains(path.index().keyOrdinals().getFirst()))
+            .flatMap(Set::stream)
             .mapToDouble(ordinal -> estimator.correlation(read.table(), ordinal))
             .max()
             .orElse(0);
-    double together =
-        ofCondition * estimator.correlation(read.table(), path.index().keyOrdinals().getFirst());
-    return together * together * Math.max(0, 1 - rows / path.entries()) / 2;
+    return CardinalityEstimator.passedOver(
+        ofCondition * estimator.correlation(read.table(), path.index().keyOrdinals().getFirst()),
+        rows / path.entries());
   }
 
   /// The primary index comes first.
@@ -232,13 +292,13 @@ public final class AccessPaths {
 
   private void addPaths(Read read, IndexLayout index, SpanBuilder builder, List<Path> paths) {
     SpanBuilder.Spans spans = spans(read, index, builder);
-    paths.add(new Path(index, spans, SPAN_COST, entries(read, index, spans)));
+    paths.add(path(read, index, spans, SPAN_COST));
     ColumnStatistics leading = estimator.keyColumn(index, 0);
     if (indexScans && leading != null && spans.template().isAll()) {
       SpanBuilder.Spans skipping = builder.skipping(index.keyOrdinals());
       if (skipping != null) {
         double seeks = (leading.distinct() + 1) * (JoinCosts.REQUEST + 2 * JoinCosts.SEEK);
-        paths.add(new Path(index, skipping, seeks, entries(read, index, skipping)));
+        paths.add(path(read, index, skipping, seeks));
       }
     }
   }
@@ -308,20 +368,23 @@ public final class AccessPaths {
         : builder.spans(index.keyOrdinals());
   }
 
-  /// A partial index is of use when the query asks for all that its predicate says.
+  /// A partial index is of use when the query's conditions imply its predicate.
   public static boolean applies(Read read, IndexLayout index) {
     if (index.condition() < 0) {
       return true;
     }
     Expression condition = read.generated().get(index.condition());
     return condition != null
-        && ExpressionTree.conjuncts(condition).stream()
-            .map(part -> IndexExpressions.replace(part, read.table(), read.generated()))
-            .allMatch(read.conjuncts()::contains);
+        && Each.all(read.predicate(index), part -> Implication.holds(read.conjuncts(), part));
   }
 
-  private double entries(Read read, IndexLayout index, SpanBuilder.Spans spans) {
-    return estimator.spanRows(index, spans.template()) * shareOf(read, index);
+  private Path path(Read read, IndexLayout index, SpanBuilder.Spans found, double seeks) {
+    SpanBuilder.Spans spans =
+        index.condition() < 0
+            ? found
+            : new SpanBuilder.Spans(
+                new SpanTemplate(found.template().branches(), shareOf(read, index)), found.used());
+    return new Path(index, spans, seeks, estimator.spanRows(index, spans.template()));
   }
 
   /// Whether the index's entries are enough. Locks are on the table's rows.
@@ -341,7 +404,7 @@ public final class AccessPaths {
         return false;
       }
     }
-    for (Expression conjunct : read.conjuncts()) {
+    for (Expression conjunct : read.openOn(index)) {
       if (!covers(read.table(), index, conjunct)) {
         return false;
       }

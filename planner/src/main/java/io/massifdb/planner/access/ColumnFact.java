@@ -214,7 +214,10 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
   }
 
   private static boolean isExact(Column column, boolean direct, Expression bound) {
-    return direct && column.type().sameKind(bound.type()) && column.type().kind() != TypeKind.CHAR;
+    TypeKind kind = column.type().kind();
+    TypeKind other = bound.type().kind();
+    boolean widened = kind.isInteger() && other.isInteger() && other.compareTo(kind) < 0;
+    return direct && (widened || (column.type().sameKind(bound.type()) && kind != TypeKind.CHAR));
   }
 
   private static boolean isPlainText(SqlType type) {

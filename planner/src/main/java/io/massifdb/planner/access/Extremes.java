@@ -4,6 +4,7 @@ import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.Expression.IsNull;
 import io.massifdb.expression.Expression.Not;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -18,10 +19,11 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.jspecify.annotations.Nullable;
 
-/// MIN and MAX over a table need one row each where an index has the order.
+/// MIN and MAX over a table or a union of tables need one row each where an index has the order.
 public final class Extremes {
   private Extremes() {}
 
@@ -52,7 +54,7 @@ public final class Extremes {
     return parts.size() == 1 ? first : new Piece(all, first.positions(), parts.size());
   }
 
-  private static boolean isExtreme(AggregateCall call) {
+  public static boolean isExtreme(AggregateCall call) {
     return !call.hasFilter() && (is(call, "min") || is(call, "max"));
   }
 
@@ -63,6 +65,7 @@ public final class Extremes {
   /// Not one whose rows are locked: all of those have to be.
   private static boolean isTable(RelNode node) {
     return switch (node) {
+      case Union union -> union.all && Each.all(union.getInputs(), Extremes::isTable);
       case Filter filter -> isTable(filter.getInput());
       case Project project -> !project.containsOver() && isTable(project.getInput());
       default -> node instanceof LogicalTableScan scan && Leaves.isStored(scan);

@@ -9,13 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/// Which way spans of an index are read to get their entries in a wanted order.
-public enum IndexOrder {
-  FORWARD,
-  BACKWARD,
-  /// The index has another order.
-  OTHER;
-
+/// How much of a wanted order the spans of an index give, and which way they are read for it.
+///
+/// @param keys so many leading keys of the order are satisfied
+/// @param places the key columns of the index that satisfy them and have more than one value
+public record IndexOrder(int keys, List<Integer> places, boolean backward) {
   /// @param keys over the ordinals of the table; -1 for what is no column of it
   public static IndexOrder of(
       IndexLayout index, SpanTemplate spans, List<SortKey> keys, IntPredicate nullable) {
@@ -25,34 +23,30 @@ public enum IndexOrder {
         varying.add(place);
       }
     }
-    IndexOrder order = FORWARD;
+    boolean backward = false;
     int matched = 0;
-    for (SortKey key : keys) {
+    int satisfied = 0;
+    for (; satisfied < keys.size(); satisfied++) {
+      SortKey key = keys.get(satisfied);
       int place = index.keyOrdinals().indexOf(key.column());
-      boolean noTiesLeft = index.primary() && matched == varying.size();
+      boolean noTiesLeft = matched == varying.size() && (index.primary() || !index.unique());
       if (noTiesLeft || (place >= 0 && spans.isFixed(place))) {
         continue;
       }
       if (matched == varying.size() || place != varying.get(matched)) {
-        return OTHER;
+        break;
       }
+      KeyColumn column = index.keyColumns().get(place);
+      boolean flipped = column.descending() != key.descending();
       boolean hasNulls = nullable.test(key.column()) && !spans.excludesNull(place);
-      IndexOrder own = of(index.keyColumns().get(place), key, hasNulls);
-      if (own == OTHER || (matched > 0 && own != order)) {
-        return OTHER;
+      if ((hasNulls && flipped == (column.nullsFirst() == key.nullsFirst()))
+          || (matched > 0 && flipped != backward)
+          || !KeyCodec.keepsOrder(column.type())) {
+        break;
       }
-      order = own;
+      backward = flipped;
       matched++;
     }
-    return order;
-  }
-
-  private static IndexOrder of(KeyColumn column, SortKey key, boolean hasNulls) {
-    boolean flipped = column.descending() != key.descending();
-    boolean nullsFlipped = column.nullsFirst() != key.nullsFirst();
-    if ((hasNulls && flipped != nullsFlipped) || !KeyCodec.keepsOrder(column.type())) {
-      return OTHER;
-    }
-    return flipped ? BACKWARD : FORWARD;
+    return new IndexOrder(satisfied, varying.subList(0, matched), backward);
   }
 }

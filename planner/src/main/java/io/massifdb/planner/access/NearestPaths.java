@@ -36,11 +36,11 @@ final class NearestPaths {
     FirstRows.Key key = first.keys().getFirst();
     TermCondition.Match match =
         key.descending() || key.nullsFirst() ? null : match(read, key.value());
-    if (match == null) {
+    Expression count = first.fromStart().limit();
+    if (match == null || count == null) {
       return null;
     }
     // The search counts rows, so it must know every condition and may ask each several times.
-    Expression count = first.fromStart().limit();
     if (read.locking().locks()
         || ExpressionTree.isVolatile(count)
         || Each.any(

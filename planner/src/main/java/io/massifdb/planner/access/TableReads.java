@@ -31,7 +31,7 @@ public final class TableReads {
 
   /// The rows come in the order of the index, or against it.
   static PhysicalPlan by(Read read, IndexLayout index, SpanBuilder.Spans spans, boolean reverse) {
-    List<Expression> rest = new ArrayList<>(read.conjuncts());
+    List<Expression> rest = new ArrayList<>(read.openOn(index));
     rest.removeIf(conjunct -> spans.used().contains(conjunct));
     // A scan would also lock the rows that a condition at the gateway then drops.
     boolean locksTooMany =

@@ -12,6 +12,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.plan.ColumnSpan;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
@@ -34,7 +35,11 @@ import io.massifdb.planner.statistics.ColumnStatistics;
 import io.massifdb.planner.translate.Piece;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +48,12 @@ public final class CardinalityEstimator {
   /// Rows that a range looks at for one answer.
   private static final double PART_ROWS = 50_000;
 
+  /// The share of outer rows for which a correlated sub-query is taken to find a row.
+  private static final double UNKNOWN_SHARE = 0.5;
+
   private final Statistics statistics;
   private final ColumnOrigins origins;
+  private final IdentityHashMap<PhysicalPlan, Double> known = new IdentityHashMap<>(4);
 
   public CardinalityEstimator(Statistics statistics) {
     this.statistics = statistics;
@@ -52,9 +61,21 @@ public final class CardinalityEstimator {
   }
 
   public double rows(PhysicalPlan plan) {
+    if (plan instanceof PhysicalPlan.Leaf) {
+      return compute(plan);
+    }
+    Double rows = known.get(plan);
+    if (rows == null) {
+      rows = compute(plan);
+      known.put(plan, rows);
+    }
+    return rows;
+  }
+
+  private double compute(PhysicalPlan plan) {
     Work.checkpoint();
     return switch (plan) {
-      case IndexScan scan -> limited(scanRows(scan), scan.limit());
+      case IndexScan scan -> limited(rowsWithoutLimit(scan), scan.limit());
       case PhysicalPlan.InvertedScan scan -> Math.min(scan.rows(), rows(scan.table()));
       case PointGet get ->
           Math.min(pointCount(get.spans()), statistics.rowCount(get.index().tableId()));
@@ -64,6 +85,9 @@ public final class CardinalityEstimator {
       case Limit limit -> limited(rows(limit.input()), limit.limit());
       case TopN top -> limited(rows(top.input()), top.limit());
       case PhysicalPlan.SystemTableScan scan -> scan.access().rows();
+      case PhysicalPlan.CteScan scan -> scan.rows();
+      case PhysicalPlan.WithCtes with -> rows(with.body());
+      case PhysicalPlan.FunctionScan scan -> FunctionRowCounts.of(scan);
       case Values values -> values.rows().size();
       case KeyLookup lookup ->
           Math.max(1, rows(lookup.input()) * share(lookup.condition(), lookupColumns(lookup)));
@@ -81,7 +105,9 @@ public final class CardinalityEstimator {
               1,
               append.inputs().stream().mapToDouble(this::rows).sum()
                   / (append.single() ? Math.max(1, append.inputs().size()) : 1));
-      case Apply apply -> rows(apply.left()) * 2;
+      case Apply apply ->
+          rows(apply.left())
+              * (apply.kind().showsRight() ? Math.max(1, rows(apply.right())) : UNKNOWN_SHARE);
       case SetOperation operation when operation.kind() == SetOperation.Kind.INTERSECT ->
           operation.inputs().stream().mapToDouble(this::rows).min().orElseThrow();
       case SetOperation operation when operation.kind() == SetOperation.Kind.EXCEPT ->
@@ -94,11 +120,30 @@ public final class CardinalityEstimator {
 
   // ---- conditions
 
-  private double scanRows(IndexScan scan) {
+  double rowsWithoutLimit(IndexScan scan) {
     double entries = spanRows(scan.index(), scan.spans());
     double share =
-        share(scan.filter(), column -> origins.source(scan.index(), scan.sources().get(column)));
+        share(
+            filterBeyondSpans(scan),
+            column -> origins.source(scan.index(), scan.sources().get(column)));
     return Math.max(1, entries * share);
+  }
+
+  /// A filter tests again what the spans cannot express exactly. That must not count twice.
+  private static @Nullable Expression filterBeyondSpans(IndexScan scan) {
+    if (scan.filter() == null || scan.spans().isAll()) {
+      return scan.filter();
+    }
+    Set<Integer> bounded = new HashSet<>();
+    for (List<ColumnSpan> branch : scan.spans().branches()) {
+      for (int place = scan.spans().skips() ? 1 : 0; place < branch.size(); place++) {
+        bounded.add(scan.sources().indexOf(scan.index().source(scan.index().keyIds().get(place))));
+      }
+    }
+    return ExpressionTree.and(
+        Each.filter(
+            ExpressionTree.conjuncts(scan.filter()),
+            it -> !bounded.containsAll(ExpressionTree.columns(it))));
   }
 
   private double filterShare(Compute compute) {
@@ -143,7 +188,7 @@ public final class CardinalityEstimator {
   public double spanRows(IndexLayout index, SpanTemplate spans) {
     double tableRows = statistics.rowCount(index.tableId());
     if (spans.isAll()) {
-      return Math.max(1, tableRows);
+      return Math.max(1, tableRows * spans.coverage());
     }
     if (index.unique() && spans.isPoints(index.keyColumns().size())) {
       return Math.min(tableRows, pointCount(spans));
@@ -154,7 +199,56 @@ public final class CardinalityEstimator {
     for (List<ColumnSpan> branch : spans.branches()) {
       share += selectivity.of(branch, types);
     }
-    return Math.max(1, tableRows * Math.min(1, share));
+    return Math.max(1, tableRows * spans.coverage() * Math.min(1, share));
+  }
+
+  /// How many requests a scan takes to find its spans: a skip scan needs one for each first value.
+  double requests(IndexLayout index, SpanTemplate spans) {
+    ColumnStatistics leading = spans.skips() ? keyColumn(index, 0) : null;
+    return leading == null ? 1 : leading.distinct() + 1;
+  }
+
+  /// The entries that a lookup reads for one input row.
+  double entriesPerKey(LookupJoin lookup) {
+    return entriesPerKey(lookup.entries().index(), lookup.keys().size());
+  }
+
+  /// The entries that have some given values in so many first key columns.
+  public double entriesPerKey(IndexLayout index, int keys) {
+    List<ColumnSpan> unknownValues =
+        Each.map(
+            index.keyColumns().subList(0, keys),
+            key -> new ColumnSpan.Points(List.of(new Expression.Parameter(0, key.type()))));
+    return spanRows(index, SpanTemplate.of(unknownValues));
+  }
+
+  /// The share of a scan's entries before the first row that passes the filter of `tested`, which
+  /// is the scan itself or the fetch of its rows.
+  double passedOver(IndexScan scan, IndexScan tested) {
+    Expression filter = filterBeyondSpans(tested);
+    if (filter == null || scan.index().tableId() != tested.index().tableId()) {
+      return 0;
+    }
+    IntFunction<@Nullable ColumnStatistics> columns =
+        column -> origins.source(tested.index(), tested.sources().get(column));
+    double ofFilter = 0;
+    for (int column : ExpressionTree.columns(filter)) {
+      ofFilter = Math.max(ofFilter, correlation(columns.apply(column)));
+    }
+    return passedOver(ofFilter * correlation(keyColumn(scan.index(), 0)), share(filter, columns));
+  }
+
+  /// A condition on a column that grows with the index, as times do with serial numbers, keeps rows
+  /// that lie together: on average behind half of the others.
+  ///
+  /// @param correlation between the column and the index
+  /// @param passing the share of the entries that pass
+  public static double passedOver(double correlation, double passing) {
+    return correlation * correlation * Math.max(0, 1 - passing) / 2;
+  }
+
+  private static double correlation(@Nullable ColumnStatistics column) {
+    return column == null ? 0 : Math.abs(column.correlation());
   }
 
   /// What is known of the key column at a place.
@@ -172,9 +266,8 @@ public final class CardinalityEstimator {
 
   /// How closely a column follows the primary key, up or down: 0 to 1.
   public double correlation(TableLayout table, int ordinal) {
-    ColumnStatistics column =
-        statistics.table(table.primary().tableId()).column(table.columns().get(ordinal).id());
-    return column == null ? 0 : Math.abs(column.correlation());
+    return correlation(
+        statistics.table(table.primary().tableId()).column(table.columns().get(ordinal).id()));
   }
 
   private static double pointCount(SpanTemplate spans) {
@@ -229,17 +322,20 @@ public final class CardinalityEstimator {
     return Math.clamp(parts * inPart, Math.min(groups, rows), rows);
   }
 
-  private double groups(PhysicalPlan input, List<Integer> columns, double rows) {
+  /// How many combinations of values so many rows of the input have in these columns.
+  public double groups(PhysicalPlan input, List<Integer> columns, double rows) {
     if (columns.isEmpty()) {
       return 1;
     }
     double groups = 1;
     for (int column : columns) {
-      ColumnStatistics known = origins.column(input, column);
-      if (known == null) {
+      OptionalDouble distinct = origins.distinct(input, column);
+      if (distinct.isEmpty()) {
         return Math.max(1, Math.min(rows, Math.max(rows * 0.1, groups)));
       }
-      groups *= Math.max(1, known.distinct() + (known.nullFraction() > 0 ? 1 : 0));
+      ColumnStatistics known = origins.column(input, column);
+      groups *=
+          Math.max(1, distinct.getAsDouble() + (known != null && known.nullFraction() > 0 ? 1 : 0));
     }
     return Math.clamp(groups, 1, Math.max(1, rows));
   }
@@ -281,7 +377,9 @@ public final class CardinalityEstimator {
               distinct(join.right(), rightKeys.get(i), right)));
     }
     double share = together(shares) * share(condition, bothColumns(join));
-    return joinRows(kind, left, right, share);
+    return kind.marksRight()
+        ? joinRows(kind, partners(kind, join.left(), leftKeys, left), right, share)
+        : joinRows(kind, left, partners(kind, join.right(), rightKeys, right), share);
   }
 
   private double lookupRows(LookupJoin lookup) {
@@ -297,23 +395,45 @@ public final class CardinalityEstimator {
               distinct(lookup.entries(), found, right)));
     }
     int width = lookup.input().columns().size();
+    IndexLayout index = lookup.entries().index();
+    double equal = together(shares);
+    if (index.unique() && shares.size() == index.keyColumns().size() && shares.size() > 1) {
+      // The columns of a key are not independent: each key that is looked up finds about one entry.
+      equal = 1 / spanRows(index, SpanTemplate.ALL);
+    }
     double share =
-        together(shares)
+        equal
             * share(
                 lookup.condition(),
                 column ->
                     column < width
                         ? origins.column(lookup.input(), column)
                         : origins.column(lookup.entries(), column - width));
-    return joinRows(lookup.kind(), left, right, share);
+    List<Expression> keys = columns(lookup.entries(), lookup.places());
+    return joinRows(
+        lookup.kind(), left, partners(lookup.kind(), lookup.entries(), keys, right), share);
   }
 
   /// Different values of an expression among the rows of a plan; without statistics all are taken
   /// for different.
   public double distinct(PhysicalPlan plan, Expression expression, double rows) {
-    ColumnStatistics known =
-        expression instanceof Column column ? origins.column(plan, column.index()) : null;
-    return known == null ? rows : Math.max(1, Math.min(rows, known.distinct()));
+    if (!(expression instanceof Column column)) {
+      return ExpressionTree.hasColumns(expression) ? rows : 1;
+    }
+    return Math.max(1, Math.min(rows, origins.distinct(plan, column.index()).orElse(rows)));
+  }
+
+  /// The rows of a join's right side that count: for a semi or an anti join, those with equal keys
+  /// are one.
+  public double partners(JoinKind kind, PhysicalPlan right, List<Expression> keys, double rows) {
+    if (kind.showsRight() || keys.isEmpty()) {
+      return rows;
+    }
+    double combinations = 1;
+    for (Expression key : keys) {
+      combinations *= distinct(right, key, rows);
+    }
+    return Math.min(rows, combinations);
   }
 
   /// Share of the pairs of rows whose values are equal: the smaller set of values is taken to lie

@@ -3,6 +3,7 @@ package io.massifdb.planner.cost;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -22,7 +23,9 @@ import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.planner.plan.PhysicalPlan.TopN;
 import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.statistics.ColumnStatistics;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /// Follows an output column of a plan down to the column of a table that it shows unchanged, for
@@ -34,70 +37,116 @@ final class ColumnOrigins {
     this.statistics = statistics;
   }
 
-  /// Null when the column is computed, or nothing is known.
+  /// A column of a table of so many rows.
+  private record Origin(ColumnStatistics values, double rows) {}
+
+  /// Null when the column is computed, comes from several tables, or nothing is known.
   @Nullable ColumnStatistics column(PhysicalPlan plan, int column) {
+    List<Origin> origins = origins(plan, column);
+    return origins.size() == 1 ? origins.getFirst().values() : null;
+  }
+
+  /// The number of different values in the tables that the column comes from. Tables are taken to
+  /// share their values, unless these are nearly unique within each.
+  OptionalDouble distinct(PhysicalPlan plan, int column) {
+    List<Origin> origins = origins(plan, column);
+    if (origins.isEmpty()) {
+      return OptionalDouble.empty();
+    }
+    boolean unique = Each.all(origins, it -> it.values().distinct() >= it.rows() / 2);
+    double distinct = 0;
+    for (Origin origin : origins) {
+      double own = origin.values().distinct();
+      distinct = unique ? distinct + own : Math.max(distinct, own);
+    }
+    return OptionalDouble.of(distinct);
+  }
+
+  /// One for each input of a union; empty when the column is computed, or nothing is known.
+  private List<Origin> origins(PhysicalPlan plan, int column) {
     return switch (plan) {
       case IndexScan scan -> projected(scan.index(), scan.sources(), scan.projections(), column);
-      case PhysicalPlan.InvertedScan scan -> column(scan.table(), column);
+      case PhysicalPlan.InvertedScan scan -> origins(scan.table(), column);
       case PointGet get -> projected(get.index(), get.sources(), get.projections(), column);
       case KeyLookup lookup -> {
         int width = lookup.input().columns().size();
         yield column < width
-            ? column(lookup.input(), column)
-            : source(lookup.index(), lookup.sources().get(column - width));
+            ? origins(lookup.input(), column)
+            : origin(lookup.index(), lookup.sources().get(column - width));
       }
       case LookupJoin lookup -> {
         int width = lookup.input().columns().size();
         yield column < width
-            ? column(lookup.input(), column)
-            : column(lookup.entries(), column - width);
+            ? origins(lookup.input(), column)
+            : origins(lookup.entries(), column - width);
       }
       case Compute compute -> {
         List<Expression> projections = compute.projections();
         if (projections == null) {
-          yield column(compute.input(), column);
+          yield origins(compute.input(), column);
         }
         yield projections.get(column) instanceof Column same
-            ? column(compute.input(), same.index())
-            : null;
+            ? origins(compute.input(), same.index())
+            : List.of();
       }
       case Aggregate aggregate ->
           column < aggregate.groups().size()
-              ? column(aggregate.input(), aggregate.groups().get(column))
-              : null;
+              ? origins(aggregate.input(), aggregate.groups().get(column))
+              : List.of();
       case PartialAggregate partial -> {
         List<Integer> groups = partial.aggregation().groups();
-        yield column < groups.size() ? column(partial.input(), groups.get(column)) : null;
+        yield column < groups.size() ? origins(partial.input(), groups.get(column)) : List.of();
       }
-      case Recursion _ -> null;
+      case Recursion _ -> List.of();
       case PhysicalPlan.Append append when append.single() && !append.inputs().isEmpty() ->
-          column(append.inputs().getFirst(), column);
-      case HashJoin join when join.kind().marksRight() -> column(join.right(), column);
+          origins(append.inputs().getFirst(), column);
+      case PhysicalPlan.Append _ -> ofAllInputs(plan, column);
+      case PhysicalPlan.SetOperation _ -> ofAllInputs(plan, column);
+      case HashJoin join when join.kind().marksRight() -> origins(join.right(), column);
       case Binary join -> {
         int width = join.left().columns().size();
-        yield column < width ? column(join.left(), column) : column(join.right(), column - width);
+        yield column < width ? origins(join.left(), column) : origins(join.right(), column - width);
       }
       case Window window ->
-          column < window.input().columns().size() ? column(window.input(), column) : null;
-      case PhysicalPlan.Gather gather -> column(gather.input(), column);
-      case PhysicalPlan.Broadcast broadcast -> column(broadcast.input(), column);
-      case PhysicalPlan.Shuffle shuffle -> column(shuffle.input(), column);
-      case Sort sort -> column(sort.input(), column);
-      case TopN top -> column(top.input(), column);
-      case Limit limit -> column(limit.input(), column);
-      case DistinctOn distinct -> column(distinct.input(), column);
-      default -> null;
+          column < window.input().columns().size() ? origins(window.input(), column) : List.of();
+      case PhysicalPlan.Gather gather -> origins(gather.input(), column);
+      case PhysicalPlan.Broadcast broadcast -> origins(broadcast.input(), column);
+      case PhysicalPlan.Shuffle shuffle -> origins(shuffle.input(), column);
+      case Sort sort -> origins(sort.input(), column);
+      case TopN top -> origins(top.input(), column);
+      case Limit limit -> origins(limit.input(), column);
+      case DistinctOn distinct -> origins(distinct.input(), column);
+      default -> List.of();
     };
   }
 
-  private @Nullable ColumnStatistics projected(
+  private List<Origin> projected(
       IndexLayout index, List<Source> sources, List<Expression> projections, int column) {
     if (projections.isEmpty()) {
-      return source(index, sources.get(column));
+      return origin(index, sources.get(column));
     }
     return projections.get(column) instanceof Column same
-        ? source(index, sources.get(same.index()))
-        : null;
+        ? origin(index, sources.get(same.index()))
+        : List.of();
+  }
+
+  private List<Origin> ofAllInputs(PhysicalPlan plan, int column) {
+    List<Origin> all = new ArrayList<>();
+    for (PhysicalPlan input : plan.children()) {
+      List<Origin> own = origins(input, column);
+      if (own.isEmpty()) {
+        return own;
+      }
+      all.addAll(own);
+    }
+    return all;
+  }
+
+  private List<Origin> origin(IndexLayout index, Source source) {
+    ColumnStatistics values = source(index, source);
+    return values == null
+        ? List.of()
+        : List.of(new Origin(values, statistics.rowCount(index.tableId())));
   }
 
   /// Of a column that an entry of an index holds.

@@ -1,6 +1,8 @@
 package io.massifdb.planner.cost;
 
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.plan.SpanTemplate;
 import io.massifdb.planner.translate.Piece;
 
 /// What joins cost. The unit is one row that a scan reads and tests. Figures are ratios, rounded.
@@ -24,7 +26,16 @@ public final class JoinCosts {
   /// What one request costs beyond its rows.
   public static final double REQUEST = 200;
 
+  /// The first so many rows of a scan of a whole table count tenfold.
+  private static final double CONFLICTING_ROWS = 1000;
+
   private JoinCosts() {}
+
+  /// What a scan of a whole table costs beyond its rows. At SERIALIZABLE it conflicts with every
+  /// writer of the table, so an index is worth a fraction of a millisecond more.
+  public static double conflicts(IndexLayout index, SpanTemplate spans, double entries) {
+    return spans.isAll() && index.condition() < 0 ? 9 * Math.min(entries, CONFLICTING_ROWS) : 0;
+  }
 
   /// Reading a relation by itself.
   public static double scan(Piece piece) {

@@ -1,12 +1,16 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.planner.access.Extremes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.cost.PlanCosts;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
@@ -27,23 +31,33 @@ import org.jspecify.annotations.Nullable;
 /// - What [Lifting] can take the correlated conditions out of is joined on them.
 /// - An aggregate without keys has one row for every outer row. It is grouped and then joined
 ///   ([KeyedGroups]), or joined and then grouped ([GroupedCorrelations]).
-/// - ORDER BY with LIMIT is ranked and then joined ([KeyedRanks]), if the outer rows are many.
+/// - ORDER BY with LIMIT is ranked and then joined ([KeyedRanks]).
+///
+/// A limit, and MIN or MAX, let a run for one outer row stop after a few index entries, where the
+/// join reads all partners. These forms become joins only if that is cheaper. The others always do:
+/// the planner can still run such a join for each outer row.
 final class Decorrelation {
   private static final Set<String> SMALL = Set.of("count", "sum", "avg", "min", "max");
 
-  /// Fewer take a few requests in batches. It is above what a table without statistics counts as.
-  private static final double RANKED_OUTER_ROWS_MIN = 2000;
+  /// So many runs through an index take a few requests in batches, however the values are skewed.
+  /// It is above what a table without statistics counts as.
+  private static final double FEW_OUTER_ROWS = 2000;
 
-  /// So many rows are ranked in the time of one short scan.
-  private static final double RANKED_ROWS_PER_SCAN = 20;
+  /// A run that costs no more reads a few entries of an index.
+  private static final double SHORT_RUN = 8 * PlanCosts.READ;
+
+  /// A row that is sorted and numbered.
+  private static final double RANKING = 10;
 
   private final LogicalCorrelate correlate;
   private final RelNode left;
   private final CorrelationId outer;
   private final RexBuilder builder;
   private final Lifting lifting;
+  private final ToDoubleFunction<RelNode> costs;
 
-  Decorrelation(LogicalCorrelate correlate) {
+  Decorrelation(LogicalCorrelate correlate, ToDoubleFunction<RelNode> costs) {
+    this.costs = costs;
     this.correlate = correlate;
     this.left = correlate.getLeft();
     this.outer = correlate.getCorrelationId();
@@ -87,7 +101,8 @@ final class Decorrelation {
 
   private @Nullable RelNode withTotal(Aggregate total) {
     Uncorrelated input = lifting.of(total.getInput());
-    if (input == null) {
+    if (input == null
+        || (Each.all(total.getAggCallList(), Extremes::isExtreme) && hasFewShortRuns(runCost()))) {
       return null;
     }
     RelNode pairs =
@@ -129,10 +144,24 @@ final class Decorrelation {
 
   /// Whether sorting all inner rows costs less than a scan for each outer row.
   private boolean isWorthRanking(RelNode inner) {
-    RelMetadataQuery metadata = correlate.getCluster().getMetadataQuery();
-    double outerRows = metadata.getRowCount(left);
-    return outerRows > RANKED_OUTER_ROWS_MIN
-        && metadata.getRowCount(inner) < outerRows * RANKED_ROWS_PER_SCAN;
+    double run = runCost();
+    double ranking =
+        costs.applyAsDouble(inner)
+            + correlate.getCluster().getMetadataQuery().getRowCount(inner) * RANKING;
+    return !hasFewShortRuns(run) && ranking < outerRows() * run;
+  }
+
+  private boolean hasFewShortRuns(double run) {
+    return outerRows() <= FEW_OUTER_ROWS && run <= SHORT_RUN;
+  }
+
+  private double outerRows() {
+    return correlate.getCluster().getMetadataQuery().getRowCount(left);
+  }
+
+  /// The cost of the sub-query for one outer row.
+  private double runCost() {
+    return costs.applyAsDouble(Trees.detached(correlate.getRight()));
   }
 
   /// Cheap for groups that no outer row asks for; and but for the count, NULL for no rows.

@@ -16,7 +16,6 @@ import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.Shuffle;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.planner.plan.PhysicalPlan.TopN;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Moves work from the gateway to the nodes of a large scan (ADR 0038):
@@ -66,7 +65,7 @@ public final class Exchanges {
       case Compute compute ->
           new Compute(
               compute.columns(), sorted(compute.input()), compute.filter(), compute.projections());
-      case Sort sort -> {
+      case Sort sort when sort.presorted().isEmpty() -> {
         PhysicalPlan rows = anywhere(sort.input());
         yield rows == null || estimator.rows(rows) < settings.flowRowsMin()
             ? sort
@@ -82,7 +81,7 @@ public final class Exchanges {
     if (rows == null) {
       return top;
     }
-    Expression count = new FirstRows(List.of(), top.limit(), top.offset()).fromStart().limit();
+    Expression count = FirstRows.withSkipped(top.limit(), top.offset());
     return ExpressionTree.isVolatile(count)
         ? top
         : new TopN(

@@ -54,8 +54,7 @@ public final class IndexedLayouts {
               value,
               stored,
               forAllRows,
-              IndexExpressions.isRepeatable(value)
-                  && !namesReplaceable(table, column, queries.catalog()),
+              isRepeatable(table, column, value, queries.catalog()),
               Each.any(
                   table.indexes(),
                   it ->
@@ -64,6 +63,12 @@ public final class IndexedLayouts {
                               || readsState(table, column, queries.catalog())))));
     }
     return layout.withObjectNames(table, queries.catalog()).with(layout.secondaries(), expressions);
+  }
+
+  /// Whether a row is sure to give the value again that it gave when it was written.
+  public static boolean isRepeatable(
+      TableDescriptor table, ColumnDescriptor column, Expression value, CatalogSnapshot catalog) {
+    return IndexExpressions.isRepeatable(value) && !namesReplaceable(table, column, catalog);
   }
 
   /// Whether a routine that the predicate calls is not as immutable as it was declared. Its answer

@@ -94,6 +94,7 @@ final class OrderAnalysis {
     }
     Effect perRow =
         switch (node) {
+          case PhysicalPlan.Incremental it when !it.presorted().isEmpty() -> streamed;
           case PhysicalPlan.Sort _,
               PhysicalPlan.TopN _,
               PhysicalPlan.Aggregate _,

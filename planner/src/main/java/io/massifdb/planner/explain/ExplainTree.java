@@ -46,6 +46,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -99,13 +100,19 @@ final class ExplainTree {
               + lookup.entries().tableName();
       case PhysicalPlan.LockRows lock ->
           "Lock Rows on " + String.join(", ", Each.map(lock.locked(), LockedTable::name));
-      case PhysicalPlan.Append append -> "Append on " + append.tableName();
+      case PhysicalPlan.Append append ->
+          (append.mergeKeys().isEmpty() ? "Append" : "Merge Append")
+              + (append.reverse() ? " Backward" : "")
+              + " on "
+              + append.tableName();
       case PhysicalPlan.PartitionedWrite write -> title(write.statement());
       case SystemTableScan scan -> "System Scan on " + scan.table() + scan.access().describe();
       case FunctionScan scan -> "Function Scan on " + RoutineFunctions.shownName(scan.function());
       case Values values -> values.rows().isEmpty() ? "Empty Result" : "Values Scan";
       case Compute compute -> compute.projections() == null ? "Filter" : "Project";
       case ProjectSet _ -> "ProjectSet";
+      case Aggregate aggregate when !aggregate.presorted().isEmpty() ->
+          aggregate.calls().isEmpty() ? "Streaming Distinct" : "Streaming Aggregate";
       case Aggregate aggregate ->
           (aggregate.input() instanceof PartialAggregate
                       || aggregate.input() instanceof PhysicalPlan.Gather(PartialAggregate _)
@@ -119,7 +126,7 @@ final class ExplainTree {
       case PhysicalPlan.Gather gather -> gather.input() instanceof Sort ? "Gather Merge" : "Gather";
       case PhysicalPlan.Shuffle _ -> "Shuffle";
       case PhysicalPlan.Broadcast _ -> "Broadcast";
-      case Sort _ -> "Sort";
+      case Sort sort -> sort.presorted().isEmpty() ? "Sort" : "Incremental Sort";
       case TopN _ -> "Top-N Sort";
       case Limit _ -> "Limit";
       case DistinctOn _ -> "Distinct On";
@@ -128,6 +135,7 @@ final class ExplainTree {
       case MergeJoin join -> join("Merge", join.kind());
       case NestedLoopJoin join -> join("Nested Loop", join.kind());
       case Apply apply -> join("Apply", apply.kind());
+      case SetOperation operation when !operation.mergeKeys().isEmpty() -> "Merge Append";
       case SetOperation operation ->
           capitalized(operation.kind().name()) + (operation.all() ? " All" : "");
       case Recursion _ -> "Recursive Union";
@@ -229,33 +237,47 @@ final class ExplainTree {
       case Limit limit -> {
         add(found, "Limit", limit.limit(), List.of());
         add(found, "Offset", limit.offset(), List.of());
+        if (!limit.ties().isEmpty()) {
+          found.add(new Property("With Ties", keys(limit.ties(), names(limit))));
+        }
       }
       case HashJoin join -> {
         ExpressionPrinter left = new ExpressionPrinter(names(join.left()));
         ExpressionPrinter right = new ExpressionPrinter(names(join.right()));
         List<String> lefts = join.leftKeys().stream().map(left::print).toList();
         List<String> rights = join.rightKeys().stream().map(right::print).toList();
-        found.add(new Property("Hash Cond", equalities(lefts, rights)));
+        found.add(new Property("Hash Cond", equalities(lefts, rights, join.nullEqual()::get)));
         add(found, "Join Filter", join.condition(), names(join.left(), join.right()));
       }
       case MergeJoin join -> {
         List<String> lefts = join.leftKeys().stream().map(names(join.left())::get).toList();
         List<String> rights = join.rightKeys().stream().map(names(join.right())::get).toList();
-        found.add(new Property("Merge Cond", equalities(lefts, rights)));
+        found.add(new Property("Merge Cond", equalities(lefts, rights, _ -> false)));
         add(found, "Join Filter", join.condition(), names(join.left(), join.right()));
       }
       case NestedLoopJoin join ->
           add(found, "Join Filter", join.condition(), names(join.left(), join.right()));
       case Apply apply ->
           add(found, "Join Filter", apply.condition(), names(apply.left(), apply.right()));
+      case PhysicalPlan.Append append -> addMergeKeys(found, append.mergeKeys(), plan);
+      case SetOperation operation -> addMergeKeys(found, operation.mergeKeys(), plan);
       default -> {}
+    }
+    if (plan instanceof PhysicalPlan.Incremental node && !node.presorted().isEmpty()) {
+      found.add(new Property("Presorted Key", keys(node.presorted(), names(node.input()))));
     }
     return found;
   }
 
-  private static String equalities(List<String> lefts, List<String> rights) {
+  private static String equalities(
+      List<String> lefts, List<String> rights, IntPredicate nullEqual) {
     return IntStream.range(0, lefts.size())
-        .mapToObj(i -> "(" + lefts.get(i) + " = " + rights.get(i) + ")")
+        .mapToObj(i ->
+            "("
+                + lefts.get(i)
+                + (nullEqual.test(i) ? " IS NOT DISTINCT FROM " : " = ")
+                + rights.get(i)
+                + ")")
         .collect(Collectors.joining(" AND "));
   }
 
@@ -263,6 +285,12 @@ final class ExplainTree {
       List<Property> found, String title, @Nullable Expression expression, List<String> names) {
     if (expression != null) {
       found.add(new Property(title, new ExpressionPrinter(names).print(expression)));
+    }
+  }
+
+  private static void addMergeKeys(List<Property> found, List<SortKey> keys, PhysicalPlan plan) {
+    if (!keys.isEmpty()) {
+      found.add(new Property("Sort Key", keys(keys, names(plan))));
     }
   }
 

@@ -3,22 +3,15 @@ package io.massifdb.planner.join;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.And;
-import io.massifdb.expression.Expression.BooleanTest;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.IsDistinct;
-import io.massifdb.expression.Expression.IsNull;
-import io.massifdb.expression.Expression.Not;
-import io.massifdb.expression.Expression.Or;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.access.AccessPaths;
+import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.access.HashShards;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
-import io.massifdb.planner.partition.PartitionLookups;
+import io.massifdb.planner.cost.PlanCosts;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.Locking;
@@ -28,33 +21,36 @@ import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.NestedLoopJoin;
 import io.massifdb.planner.plan.SortKey;
 import io.massifdb.planner.translate.Piece;
+import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.planner.translate.RowGoals;
 import io.massifdb.planner.translate.RowOrders;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the algorithm of one join of two pieces that count their columns alike.
 final class JoinBuilder {
+  /// The cost of a join that runs for each outer row grows with every error in their estimate, so
+  /// it must promise to be so many times cheaper.
+  private static final double GAIN_MIN = 2;
+
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
   private final LookupPaths paths;
-  private final PartitionLookups partitions;
+  private final PlanCosts costs;
+  private final ParameterizedJoins parameterized;
 
-  JoinBuilder(
-      CardinalityEstimator estimator, PlannerSettings settings, PartitionLookups partitions) {
-    this.partitions = partitions;
+  JoinBuilder(CardinalityEstimator estimator, PlannerSettings settings, RowGoals goals) {
+    this.costs = goals.costs();
+    this.parameterized = new ParameterizedJoins(goals);
     this.settings = settings;
     this.estimator = estimator;
     this.paths = new LookupPaths(estimator, settings.allows(Technique.INDEX_SCAN));
   }
-
-  /// An equality between the two sides.
-  ///
-  /// @param conjunct the condition that says it
-  private record Equality(
-      Expression left, Expression right, boolean nullEqual, Expression conjunct) {}
 
   /// Null when joins may not look up.
   @Nullable LookupPaths lookupPaths() {
@@ -68,36 +64,141 @@ final class JoinBuilder {
   /// @param mayRepeat of a left join: outer rows may also come without a partner when they have one
   Piece join(
       JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean mayRepeat) {
-    List<Equality> equalities = new ArrayList<>();
-    List<Expression> rest = new ArrayList<>();
-    for (Expression conjunct : conjuncts) {
-      Equality equality = equality(conjunct, left, right);
-      if (equality == null) {
-        rest.add(conjunct);
-      } else {
-        equalities.add(equality);
+    Conditions conditions = Conditions.of(conjuncts, left, right);
+    Piece best = direct(kind, left, right, conditions, mayRepeat);
+    if (!settings.allows(Technique.LOOKUP_JOIN) || conjuncts.isEmpty()) {
+      return best;
+    }
+    // The lookups of a plain read have been weighed against reading it whole.
+    double cost =
+        best.plan() instanceof PhysicalPlan.LookupJoin || best.plan() instanceof PhysicalPlan.Apply
+            ? costs.total(best.plan())
+            : costs.total(best.plan()) + conflicts(left) + conflicts(right);
+    Piece cheapest = best;
+    for (Piece outer : kind == JoinKind.INNER ? List.of(left, right) : List.of(left)) {
+      Piece inner = outer.equals(left) ? right : left;
+      if (costs.total(outer.plan()) + outer.rows() * PlanCosts.READ * GAIN_MIN < cost) {
+        Piece each = parameterized.join(kind, outer, inner, conjuncts, null, best.rows());
+        if (each != null && cautiousCost(each, outer) < cost) {
+          cheapest = each;
+          cost = cautiousCost(each, outer);
+        }
       }
     }
+    if (kind == JoinKind.SEMI && right.rows() * JoinCosts.SEEK < parameterized.wholeCost(left)) {
+      Piece led = ledByRight(left, right, conditions, best.rows());
+      if (led != null && cautiousCost(led, right) < cost) {
+        cheapest = led;
+      }
+    }
+    return cheapest;
+  }
+
+  private double cautiousCost(Piece join, Piece outer) {
+    double ofOuter = costs.total(outer.plan());
+    return ofOuter + (costs.total(join.plan()) - ofOuter) * GAIN_MIN;
+  }
+
+  private double conflicts(Piece piece) {
+    return parameterized.wholeCost(piece) - costs.total(piece.plan());
+  }
+
+  /// A semi join as an inner join from the different keys of its right side, so that those can lead
+  /// to an index of the left one. Null unless the conditions are equalities with columns.
+  private @Nullable Piece ledByRight(Piece left, Piece right, Conditions conditions, double rows) {
+    if (!conditions.rest().isEmpty()
+        || !Each.all(conditions.equalities(), it -> it.right() instanceof Expression.Column)) {
+      return null;
+    }
+    int[] positions = new int[right.positions().length];
+    Arrays.fill(positions, Piece.ABSENT);
+    List<Integer> keys = new ArrayList<>();
+    for (int column :
+        RelTranslator.withColumns(
+            new TreeSet<>(), Each.map(conditions.equalities(), Equality::right))) {
+      positions[column] = keys.size();
+      keys.add(right.position(column));
+    }
+    PhysicalPlan distinct =
+        new PhysicalPlan.Aggregate(
+            Each.map(keys, right.plan().columns()::get),
+            right.plan(),
+            keys,
+            List.of(IntStream.range(0, keys.size()).boxed().toList()),
+            List.of());
+    Piece leading =
+        new Piece(distinct, positions, Math.min(right.rows(), estimator.rows(distinct)));
+    Piece joined = streamed(JoinKind.INNER, leading, left, conditions.all(), false);
+    return joined == null ? null : new Piece(joined.plan(), joined.positions(), rows);
+  }
+
+  /// A join that keeps the order of the left rows and reads only the partners of those that it is
+  /// asked for; null when there is none.
+  @Nullable Piece streamed(
+      JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean mayRepeat) {
+    if (!settings.allows(Technique.LOOKUP_JOIN)) {
+      return null;
+    }
+    Conditions conditions = Conditions.of(conjuncts, left, right);
+    Piece lookup = lookup(kind, left, right, conditions, mayRepeat, /* always= */ true);
+    // Only a join that stops at the first partner can beat lookups.
+    if (lookup != null
+        && (kind.showsRight()
+            || costs.total(lookup.plan()) - costs.total(left.plan())
+                < left.rows() * PlanCosts.READ)) {
+      return lookup;
+    }
+    Piece each = forEachRow(kind, left, right, conjuncts, null);
+    return each != null && (lookup == null || costs.total(each.plan()) < costs.total(lookup.plan()))
+        ? each
+        : lookup;
+  }
+
+  /// As [ParameterizedJoins#join].
+  @Nullable Piece forEachRow(
+      JoinKind kind,
+      Piece left,
+      Piece right,
+      List<Expression> conjuncts,
+      @Nullable FirstRows first) {
+    return settings.allows(Technique.LOOKUP_JOIN)
+        ? parameterized.join(
+            kind, left, right, conjuncts, first, rows(kind, left, right, conjuncts))
+        : null;
+  }
+
+  /// The estimated rows of a join.
+  double rows(JoinKind kind, Piece left, Piece right, List<Expression> conjuncts) {
+    return rows(kind, left, right, Conditions.of(conjuncts, left, right));
+  }
+
+  private double rows(JoinKind kind, Piece left, Piece right, Conditions conditions) {
+    Expression rest = ExpressionTree.and(pairs(left, right).map(conditions.rest()));
+    double share =
+        equalShare(left, right, conditions.equalities()) * estimator.pairShare(left, right, rest);
+    List<Expression> keys = Each.map(conditions.equalities(), it -> right.map(it.right()));
+    double partners = estimator.partners(kind, right.plan(), keys, right.rows());
+    return CardinalityEstimator.joinRows(kind, left.rows(), partners, share);
+  }
+
+  private double rows(
+      JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
+    return rows(kind, left, right, new Conditions(equalities, rest));
+  }
+
+  /// A join of the two pieces as they are, or by lookups in a plain read.
+  private Piece direct(
+      JoinKind kind, Piece left, Piece right, Conditions conditions, boolean mayRepeat) {
     Piece lookup =
         settings.allows(Technique.LOOKUP_JOIN)
-            ? lookup(kind, left, right, equalities, rest, mayRepeat)
+            ? lookup(kind, left, right, conditions, mayRepeat, /* always= */ false)
             : null;
-    if (lookup == null && settings.allows(Technique.LOOKUP_JOIN)) {
-      lookup = intoPartitions(kind, left, right, equalities, rest);
-      if (lookup == null && kind == JoinKind.INNER) {
-        lookup =
-            intoPartitions(
-                kind,
-                /* left= */ right,
-                /* right= */ left,
-                Each.map(equalities, JoinBuilder::mirror),
-                rest);
-      }
-    }
     if (lookup != null) {
       return lookup;
     }
-    Piece searched = searched(kind, left, right, conjuncts, !equalities.isEmpty());
+    List<Equality> equalities = conditions.equalities();
+    List<Expression> rest = conditions.rest();
+    Piece searched = searched(kind, left, right, conditions.all(), !equalities.isEmpty());
     if (searched != null) {
       return searched;
     }
@@ -107,7 +208,7 @@ final class JoinBuilder {
           kind,
           /* left= */ right,
           /* right= */ left,
-          Each.map(equalities, JoinBuilder::mirror),
+          Each.map(equalities, Equality::mirrored),
           rest);
     }
     return inMemory(kind, left, right, equalities, rest);
@@ -143,9 +244,7 @@ final class JoinBuilder {
       return merged;
     }
     if (!settings.allows(Technique.HASH_JOIN)) {
-      List<Expression> all = new ArrayList<>(rest);
-      equalities.stream().map(Equality::conjunct).forEach(all::add);
-      return build(kind, left, right, List.of(), all);
+      return build(kind, left, right, List.of(), new Conditions(equalities, rest).all());
     }
     if (equalities.isEmpty() || right.rows() <= left.rows()) {
       return build(kind, left, right, equalities, rest);
@@ -163,7 +262,7 @@ final class JoinBuilder {
         mirrored,
         /* left= */ right,
         /* right= */ left,
-        Each.map(equalities, JoinBuilder::mirror),
+        Each.map(equalities, Equality::mirrored),
         rest);
   }
 
@@ -183,10 +282,7 @@ final class JoinBuilder {
             Each.map(equalities, Equality::nullEqual),
             condition,
             false);
-    double share =
-        equalShare(left, right, equalities)
-            * estimator.pairShare(/* left= */ right, /* right= */ left, condition);
-    double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
+    double rows = rows(kind, left, right, equalities, rest);
     return new Piece(join, left.positions(), rows);
   }
 
@@ -216,10 +312,7 @@ final class JoinBuilder {
             Each.map(keys, key -> column(left, key.left())),
             Each.map(keys, key -> column(right, key.right())),
             ExpressionTree.and(pairs.map(open)));
-    double share =
-        equalShare(left, right, equalities)
-            * estimator.pairShare(left, right, ExpressionTree.and(pairs.map(rest)));
-    double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
+    double rows = rows(kind, left, right, equalities, rest);
     // Equalities that are no keys are tested for each pair that the keys put together.
     double rejected =
         left.rows()
@@ -268,14 +361,6 @@ final class JoinBuilder {
     return key instanceof Expression.Column column ? piece.position(column.index()) : Piece.ABSENT;
   }
 
-  private static Equality mirror(Equality equality) {
-    return new Equality(
-        /* left= */ equality.right(),
-        /* right= */ equality.left(),
-        equality.nullEqual(),
-        equality.conjunct());
-  }
-
   private static Piece pairs(Piece left, Piece right) {
     return shape(JoinKind.INNER, left, right);
   }
@@ -299,9 +384,7 @@ final class JoinBuilder {
                 Each.map(equalities, Equality::nullEqual),
                 condition,
                 false);
-    double share =
-        equalShare(left, right, equalities) * estimator.pairShare(left, right, condition);
-    double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
+    double rows = rows(kind, left, right, equalities, rest);
     return new Piece(join, shape.positions(), rows);
   }
 
@@ -317,7 +400,7 @@ final class JoinBuilder {
   }
 
   /// Output columns and positions of a join; the plan in it only bears the columns.
-  private static Piece shape(JoinKind kind, Piece left, Piece right) {
+  static Piece shape(JoinKind kind, Piece left, Piece right) {
     int[] positions = Arrays.copyOf(left.positions(), left.positions().length);
     List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
     if (kind.showsRight()) {
@@ -331,91 +414,17 @@ final class JoinBuilder {
     return new Piece(new PhysicalPlan.Values(columns, List.of()), positions, 0);
   }
 
-  // ---- equalities
-
-  private static @Nullable Equality equality(Expression conjunct, Piece left, Piece right) {
-    if (conjunct instanceof Call call
-        && call.function().name().equals("=")
-        && call.arguments().size() == 2) {
-      return equality(conjunct, call.arguments(), false, left, right);
-    }
-    if (conjunct instanceof Not not && not.operand() instanceof IsDistinct distinct) {
-      return equality(conjunct, List.of(distinct.left(), distinct.right()), true, left, right);
-    }
-    Call nullSafe = conjunct instanceof Or or ? nullSafe(or) : null;
-    if (nullSafe != null) {
-      return equality(conjunct, nullSafe.arguments(), true, left, right);
-    }
-    return null;
-  }
-
-  /// The equality in `(a IS NULL AND b IS NULL) OR (a = b) IS TRUE`, into which Calcite expands `a
-  /// IS NOT DISTINCT FROM b`.
-  private static @Nullable Call nullSafe(Or or) {
-    if (or.operands().size() != 2
-        || !(or.operands().get(0) instanceof And and)
-        || and.operands().size() != 2
-        || !(and.operands().get(0) instanceof IsNull first)
-        || !(and.operands().get(1) instanceof IsNull second)) {
-      return null;
-    }
-    Expression equality = or.operands().get(1);
-    if (equality instanceof BooleanTest test && Boolean.TRUE.equals(test.value())) {
-      equality = test.operand();
-    }
-    boolean same =
-        equality instanceof Call call
-            && call.function().name().equals("=")
-            && call.arguments().equals(List.of(first.operand(), second.operand()));
-    return same ? (Call) equality : null;
-  }
-
-  private static @Nullable Equality equality(
-      Expression conjunct, List<Expression> sides, boolean nullEqual, Piece left, Piece right) {
-    Expression first = sides.get(0);
-    Expression second = sides.get(1);
-    if (!isHashable(first.type(), second.type())
-        || ExpressionTree.isVolatile(first)
-        || ExpressionTree.isVolatile(second)) {
-      return null;
-    }
-    if (isOf(first, left) && isOf(second, right)) {
-      return new Equality(first, second, nullEqual, conjunct);
-    }
-    if (isOf(first, right) && isOf(second, left)) {
-      return new Equality(second, first, nullEqual, conjunct);
-    }
-    return null;
-  }
-
-  /// Equal values have the same key form.
-  private static boolean isHashable(SqlType left, SqlType right) {
-    return (left.sameKind(right) && !left.kind().isUnordered())
-        || (left.kind().isInteger() && right.kind().isInteger())
-        || (isText(left) && isText(right) && Objects.equals(left.collation(), right.collation()));
-  }
-
-  private static boolean isText(SqlType type) {
-    return switch (type.kind()) {
-      case TEXT, VARCHAR, NAME -> true;
-      default -> false;
-    };
-  }
-
-  static boolean isOf(Expression expression, Piece piece) {
-    var columns = ExpressionTree.columns(expression);
-    return !columns.isEmpty() && Each.all(columns, piece::has);
-  }
-
   // ---- lookups
 
+  /// @param always whether to look up even if a join in memory is cheaper for all rows
   private @Nullable Piece lookup(
       JoinKind kind,
       Piece left,
       Piece right,
-      List<Equality> equalities,
-      List<Expression> rest,
-      boolean mayRepeat) {
+      Conditions conditions,
+      boolean mayRepeat,
+      boolean always) {
+    List<Equality> equalities = conditions.equalities();
     LookupTarget target = right.lookup();
     if (target == null || kind == JoinKind.RIGHT || kind == JoinKind.FULL) {
       return null;
@@ -425,15 +434,12 @@ final class JoinBuilder {
     if (path == null) {
       return null;
     }
-    double share =
-        equalShare(left, right, equalities)
-            * estimator.pairShare(left, right, ExpressionTree.and(pairs(left, right).map(rest)));
-    double rows = CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share);
-    if (!isWorthwhile(left, right, rows, path)) {
+    double rows = rows(kind, left, right, conditions);
+    if (!always && !isWorthwhile(left, right, rows, path)) {
       return null;
     }
     List<Expression> keys = new ArrayList<>();
-    List<Expression> open = new ArrayList<>(rest);
+    List<Expression> open = new ArrayList<>(conditions.rest());
     List<Equality> used = new ArrayList<>();
     HashShards shards = HashShards.of(path.index(), target.read().generated());
     for (int ordinal : path.index().keyOrdinals().subList(0, path.keys())) {
@@ -462,31 +468,6 @@ final class JoinBuilder {
       return null;
     }
     return new Piece(found.plan(), found.positions(), rows);
-  }
-
-  private @Nullable Piece intoPartitions(
-      JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
-    if (!(right.plan() instanceof PhysicalPlan.Append)) {
-      return null;
-    }
-    Piece shape = shape(kind, left, right);
-    Expression condition = ExpressionTree.and(pairs(left, right).map(rest));
-    PhysicalPlan join =
-        partitions.join(
-            shape.plan().columns(),
-            kind,
-            left,
-            right,
-            Each.map(equalities, Equality::conjunct),
-            condition);
-    double share =
-        equalShare(left, right, equalities) * estimator.pairShare(left, right, condition);
-    return join == null
-        ? null
-        : new Piece(
-            join,
-            shape.positions(),
-            CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), share));
   }
 
   private static Expression shard(

@@ -2,12 +2,10 @@ package io.massifdb.planner.join;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.translate.Piece;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
-import org.jspecify.annotations.Nullable;
 
 /// Orders a set of inner joins. Up to a limit the cheapest tree is searched ([JoinSearch]). Above
 /// it the order is found greedily: always the two connected pieces whose join is estimated smallest
@@ -49,20 +46,6 @@ public final class JoinOrder {
       throw new AssertionError("conditions without a home: " + open);
     }
     return ordered;
-  }
-
-  /// The others joined by lookups alone, which keep the order of the leading piece; null when they
-  /// cannot be, or other joins are cheaper.
-  @Nullable Piece lookedUp(Piece leading, List<Piece> others, List<Expression> conjuncts) {
-    for (int i = 0; i < others.size(); i++) {
-      List<Piece> rest = new ArrayList<>(others);
-      List<Expression> open = new ArrayList<>(conjuncts);
-      Piece joined = join(leading, rest.remove(i), open);
-      if (joined.plan() instanceof PhysicalPlan.LookupJoin) {
-        return lookedUp(joined, rest, open);
-      }
-    }
-    return others.isEmpty() ? leading : null;
   }
 
   private Piece build(JoinSearch.Tree tree, List<Piece> leaves, List<Expression> open) {
@@ -157,7 +140,8 @@ public final class JoinOrder {
     return new int[] {Math.min(first, second), Math.max(first, second)};
   }
 
-  private static List<Expression> applicable(List<Expression> open, Piece left, Piece right) {
+  /// The conditions that need no columns but those of the two pieces.
+  static List<Expression> applicable(List<Expression> open, Piece left, Piece right) {
     List<Expression> found = new ArrayList<>();
     for (Expression conjunct : open) {
       if (Each.all(
@@ -166,57 +150,6 @@ public final class JoinOrder {
       }
     }
     return found;
-  }
-
-  /// What follows from equalities between columns: `a = b AND b = 5` gives `a = 5`.
-  static List<Expression> withImplied(List<Expression> conjuncts) {
-    List<Expression> all = new ArrayList<>(conjuncts);
-    Set<Expression> known = new LinkedHashSet<>(conjuncts);
-    for (int i = 0; i < all.size(); i++) {
-      if (!(all.get(i) instanceof Call constant) || !isColumnAgainstConstant(constant)) {
-        continue;
-      }
-      Column column = (Column) constant.arguments().get(0);
-      for (Expression conjunct : conjuncts) {
-        Column other = equalColumn(conjunct, column);
-        if (other != null && other.type().equals(column.type())) {
-          Expression implied =
-              new Call(
-                  constant.function(),
-                  List.of(other, constant.arguments().get(1)),
-                  constant.type());
-          if (known.add(implied)) {
-            all.add(implied);
-          }
-        }
-      }
-    }
-    return all;
-  }
-
-  private static boolean isColumnAgainstConstant(Call call) {
-    return call.function().name().equals("=")
-        && call.arguments().size() == 2
-        && call.arguments().get(0) instanceof Column
-        && !ExpressionTree.hasColumns(call.arguments().get(1))
-        && !ExpressionTree.isVolatile(call);
-  }
-
-  private static @org.jspecify.annotations.Nullable Column equalColumn(
-      Expression conjunct, Column column) {
-    if (conjunct instanceof Call call
-        && call.function().name().equals("=")
-        && call.arguments().size() == 2
-        && call.arguments().get(0) instanceof Column left
-        && call.arguments().get(1) instanceof Column right) {
-      if (left.equals(column)) {
-        return right;
-      }
-      if (right.equals(column)) {
-        return left;
-      }
-    }
-    return null;
   }
 
   public static boolean touchesOnly(Expression conjunct, int from, int end) {

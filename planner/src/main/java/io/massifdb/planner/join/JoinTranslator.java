@@ -13,23 +13,24 @@ import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.access.Disjunctions;
 import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
-import io.massifdb.planner.translate.Barriers;
-import io.massifdb.planner.translate.Leaves;
 import io.massifdb.planner.translate.Piece;
 import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.planner.translate.RowGoals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
@@ -47,18 +48,18 @@ public final class JoinTranslator {
   public static final RelHint MAY_REPEAT = RelHint.builder("MAY_REPEAT").build();
 
   private final RelTranslator translator;
-  private final Leaves leaves;
+  private final RowGoals goals;
   private final JoinBuilder joins;
   private final JoinOrder order;
 
   public JoinTranslator(
       RelTranslator translator,
-      Leaves leaves,
+      RowGoals goals,
       CardinalityEstimator estimator,
       PlannerSettings settings) {
     this.translator = translator;
-    this.leaves = leaves;
-    this.joins = new JoinBuilder(estimator, settings, leaves.partitionLookups());
+    this.goals = goals;
+    this.joins = new JoinBuilder(estimator, settings, goals);
     this.order = new JoinOrder(joins, estimator, settings.joinReorderLimit());
   }
 
@@ -88,7 +89,7 @@ public final class JoinTranslator {
     List<RelNode> inputs = new ArrayList<>();
     List<Expression> conjuncts = new ArrayList<>(conditions);
     flatten(root, 0, inputs, conjuncts);
-    List<Expression> all = JoinOrder.withImplied(conjuncts);
+    List<Expression> all = Equivalences.withImplied(conjuncts);
     int width = root.getRowType().getFieldCount();
     List<List<Expression>> own = new ArrayList<>();
     List<Expression> open = new ArrayList<>(all);
@@ -115,33 +116,14 @@ public final class JoinTranslator {
     offset = 0;
     for (int i = 0; i < inputs.size(); i++) {
       pieces.add(
-          Barriers.joined(
-              leaf(inputs.get(i), offset, width, carried, own.get(i)), inputs.get(i), open));
+          new JoinInput(translator, inputs.get(i), offset, width, carried, own.get(i)).whole(open));
       offset += inputs.get(i).getRowType().getFieldCount();
     }
     Piece whole = RelTranslator.filtered(order.order(pieces, open), constant);
-    if (first == null) {
-      return whole;
-    }
-    Piece ordered = inOrder(pieces, open, first, whole.rows());
-    return ordered == null
-        ? first.of(whole)
-        : first.limited(RelTranslator.filtered(ordered, constant));
-  }
-
-  /// One table in the order of an index and the others looked up, which can stop after the first
-  /// rows; null when that cannot be or does not pay.
-  private @Nullable Piece inOrder(
-      List<Piece> pieces, List<Expression> open, FirstRows first, double rows) {
-    for (int i = 0; i < pieces.size() && first.count() < rows; i++) {
-      List<Piece> others = new ArrayList<>(pieces);
-      Piece leading = leaves.inOrder(others.remove(i), first, rows);
-      Piece joined = leading == null ? null : order.lookedUp(leading, others, open);
-      if (joined != null) {
-        return joined;
-      }
-    }
-    return null;
+    return first == null
+        ? whole
+        : new OrderedJoins(joins, order, goals.choose(whole, first), first, open, constant)
+            .best(pieces);
   }
 
   private void flatten(RelNode node, int offset, List<RelNode> inputs, List<Expression> conjuncts) {
@@ -172,24 +154,6 @@ public final class JoinTranslator {
     for (Expression condition : conditions) {
       conjuncts.add(ExpressionTree.mapColumns(condition, column -> column + offset));
     }
-  }
-
-  private Piece leaf(
-      RelNode input,
-      int offset,
-      int width,
-      SortedSet<Integer> carried,
-      List<Expression> conditions) {
-    int fields = input.getRowType().getFieldCount();
-    SortedSet<Integer> needed = new TreeSet<>();
-    for (int column : carried.subSet(offset, offset + fields)) {
-      needed.add(column - offset);
-    }
-    List<Expression> own =
-        Each.map(
-            conditions,
-            condition -> ExpressionTree.mapColumns(condition, column -> column - offset));
-    return translator.translate(input, needed, own).shifted(offset, width);
   }
 
   /// Joins whose two sides are not alike.
@@ -243,27 +207,58 @@ public final class JoinTranslator {
         open.add(condition);
       }
     }
-    SortedSet<Integer> carried =
-        RelTranslator.withColumns(RelTranslator.withColumns(needed, open), above);
+    SortedSet<Integer> shown = RelTranslator.withColumns(needed, above);
+    if (narrowed == JoinKind.LEFT
+        && shown.tailSet(leftWidth).isEmpty()
+        && JoinRemoval.isRedundant(join.getRight(), on, leftWidth)) {
+      leftOwn.addAll(above);
+      return new JoinInput(translator, join.getLeft(), 0, width, shown, leftOwn)
+          .translate(List.of(), first);
+    }
+    SortedSet<Integer> carried = RelTranslator.withColumns(shown, open);
+    JoinInput leftInput = new JoinInput(translator, join.getLeft(), 0, width, carried, leftOwn);
     // Each left row gives at least one row, so the first of the join come from the first of these.
-    boolean keepsAll = narrowed == JoinKind.LEFT && above.isEmpty();
-    Piece left =
-        keepsAll && first != null && first.isOver(leftWidth)
-            ? translator
-                .first(join.getLeft(), carried.headSet(leftWidth), leftOwn, first.fromStart())
-                .shifted(0, width)
-            : leaf(join.getLeft(), 0, width, carried, leftOwn);
-    Piece right = leaf(join.getRight(), leftWidth, width, carried, rightOwn);
-    Piece joined =
-        joins.join(
-            narrowed,
-            Barriers.joined(left, join.getLeft(), open),
-            Barriers.joined(right, join.getRight(), open),
-            open,
-            join.getHints().contains(MAY_REPEAT));
-    Piece own = kind.showsRight() ? joined : truncated(joined, leftWidth);
-    Piece whole = RelTranslator.filtered(own, above);
-    return first == null ? whole : first.of(whole);
+    FirstRows ofLeft =
+        narrowed == JoinKind.LEFT
+                && above.isEmpty()
+                && first != null
+                && first.limit() != null
+                && first.isOver(leftWidth)
+            ? first.fromStart()
+            : null;
+    Piece left = ofLeft == null ? leftInput.whole(open) : leftInput.translate(List.of(), ofLeft);
+    Piece right =
+        new JoinInput(translator, join.getRight(), leftWidth, width, carried, rightOwn).whole(open);
+    boolean mayRepeat = join.getHints().contains(MAY_REPEAT);
+    UnaryOperator<Piece> result =
+        joined ->
+            RelTranslator.filtered(
+                kind.showsRight() ? joined : truncated(joined, leftWidth), above);
+    Piece whole = result.apply(joins.join(narrowed, left, right, open, mayRepeat));
+    if (first == null) {
+      return whole;
+    }
+    if (ofLeft != null || narrowed == JoinKind.FULL) {
+      return first.of(whole);
+    }
+    boolean mirrored = narrowed == JoinKind.RIGHT;
+    Piece leader = mirrored ? right : left;
+    RowGoals.Choice choice = goals.choose(whole, first);
+    FirstRows order = first.prefix(key -> OrderedJoins.isKeyOf(key, leader));
+    if (order.keys().isEmpty() == first.keys().isEmpty() && choice.isOpen()) {
+      Piece joined =
+          joins.streamed(
+              mirrored ? JoinKind.LEFT : narrowed,
+              Objects.requireNonNull(leader.input())
+                  .translate(List.of(), choice.goalFor(order, leader.rows())),
+              mirrored ? left : right,
+              open,
+              mayRepeat);
+      if (joined != null) {
+        choice.offer(result.apply(joined), order.keys().size());
+      }
+    }
+    return choice.best();
   }
 
   private static Piece truncated(Piece piece, int width) {
@@ -298,6 +293,7 @@ public final class JoinTranslator {
       case Not not when not.operand() instanceof IsNull isNull ->
           isColumn(isNull.operand(), from, end);
       case Expression.In in -> isColumn(in.operand(), from, end);
+      case Expression.Quantified quantified -> isColumn(quantified.array(), from, end);
       default -> false;
     };
   }
@@ -306,7 +302,9 @@ public final class JoinTranslator {
     return expression instanceof Column column && column.index() >= from && column.index() < end;
   }
 
-  public Piece correlate(Correlate correlate, List<Expression> conditions) {
+  /// @param first null = all rows, in any order
+  public Piece correlate(
+      Correlate correlate, List<Expression> conditions, @Nullable FirstRows first) {
     int leftWidth = correlate.getLeft().getRowType().getFieldCount();
     JoinKind kind =
         switch (correlate.getJoinType()) {
@@ -323,20 +321,34 @@ public final class JoinTranslator {
     for (Expression condition : conditions) {
       (JoinOrder.touchesOnly(condition, 0, leftWidth) ? leftOwn : above).add(condition);
     }
-    Piece left =
-        translator.complete(
-            correlate.getLeft(), leftOwn, correlate.getLeft().getRowType().getFieldNames());
-    Piece right =
-        translator.complete(
-            correlate.getRight(), List.of(), correlate.getRight().getRowType().getFieldNames());
+    Piece left = translator.complete(correlate.getLeft(), leftOwn, null);
+    Piece right = translator.complete(correlate.getRight(), List.of(), null);
+    int id = correlate.getCorrelationId().getId();
+    Piece whole = RelTranslator.filtered(applied(kind, left, right, id), above);
+    if (first == null) {
+      return whole;
+    }
+    RowGoals.Choice choice = goals.choose(whole, first);
+    FirstRows order = first.prefix(key -> JoinOrder.touchesOnly(key, 0, leftWidth));
+    if (order.keys().isEmpty() == first.keys().isEmpty()
+        && order.isRepeatable()
+        && !Volatility.isVolatile(correlate.getRight())
+        && !Trees.locks(correlate.getRight())
+        && choice.isOpen()) {
+      Piece ordered =
+          translator.complete(correlate.getLeft(), leftOwn, choice.goalFor(order, left.rows()));
+      choice.offer(
+          RelTranslator.filtered(applied(kind, ordered, right, id), above), order.keys().size());
+    }
+    return choice.best();
+  }
+
+  private static Piece applied(JoinKind kind, Piece left, Piece right, int id) {
     List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
     if (kind.showsRight()) {
       columns.addAll(right.plan().columns());
     }
-    PhysicalPlan plan =
-        new Apply(
-            columns, left.plan(), right.plan(), kind, correlate.getCorrelationId().getId(), null);
-    return RelTranslator.filtered(
-        Piece.identity(plan, left.rows() * Math.max(1, right.rows())), above);
+    PhysicalPlan plan = new Apply(columns, left.plan(), right.plan(), kind, id, null);
+    return Piece.identity(plan, left.rows() * Math.max(1, right.rows()));
   }
 }

@@ -12,10 +12,6 @@ import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.HashShards;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
-import io.massifdb.planner.plan.ColumnSpan;
-import io.massifdb.planner.plan.SpanTemplate;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +62,8 @@ public final class LookupPaths {
         && isFormOf(value, column.type());
   }
 
-  private static Expression bare(Expression side) {
+  /// Without a conversion between text types that keeps which values are equal.
+  static Expression bare(Expression side) {
     return side instanceof Cast cast
             && cast.type().kind().isText()
             && isPlainText(cast.operand().type())
@@ -86,14 +83,21 @@ public final class LookupPaths {
           Expression value = call.arguments().get(1 - side);
           if (bare(call.arguments().get(side)) instanceof Column column
               && column.index() == ordinal
-              && (value instanceof Expression.Constant || value instanceof Expression.Parameter)
-              && isFormOf(value.type(), column.type())) {
+              && isFixedValue(value, column.type())) {
             return value;
           }
         }
       }
     }
     return null;
+  }
+
+  /// Whether a value is the same throughout a run of the join, and can stand in a key.
+  static boolean isFixedValue(Expression value, SqlType key) {
+    return (value instanceof Expression.Constant
+            || value instanceof Expression.Parameter
+            || value instanceof Expression.Correlation)
+        && isFormOf(value.type(), key);
   }
 
   /// Under all deterministic collations the same strings are equal.
@@ -118,7 +122,7 @@ public final class LookupPaths {
   }
 
   private @Nullable Path path(LookupTarget target, IndexLayout index, IntPredicate given) {
-    List<ColumnSpan> known = new ArrayList<>();
+    int keys = 0;
     HashShards shards = HashShards.of(index, target.read().generated());
     boolean joined = false;
     for (int i = 0; i < index.keyOrdinals().size(); i++) {
@@ -129,17 +133,15 @@ public final class LookupPaths {
       } else if (shard || fixed(target, ordinal) == null) {
         break;
       }
-      // Some value that nobody knows yet.
-      Expression value = new Expression.Parameter(0, index.keyColumns().get(i).type());
-      known.add(new ColumnSpan.Points(List.of(value)));
+      keys++;
     }
     if (!joined) {
       return null;
     }
-    double entries = estimator.spanRows(index, SpanTemplate.of(known));
+    double entries = estimator.entriesPerKey(index, keys);
     boolean covering = index.primary() || isCovering(target, index);
     double cost = JoinCosts.SEEK + entries * (covering ? 1 : 1 + JoinCosts.SEEK);
-    return new Path(index, known.size(), covering, cost);
+    return new Path(index, keys, covering, cost);
   }
 
   private static boolean isCovering(LookupTarget target, IndexLayout index) {

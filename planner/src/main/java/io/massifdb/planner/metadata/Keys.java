@@ -2,6 +2,7 @@ package io.massifdb.planner.metadata;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
@@ -32,27 +33,32 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
 /// Whether no two rows agree in some columns; for no columns, whether there is at most one row.
-/// NULLs count as equal. Rules drop work on a yes, so this says yes only for forms that are known.
+/// NULLs count as equal, unless the caller ignores the rows that have one. Rules drop work on a
+/// yes, so this says yes only for forms that are known.
 final class Keys implements BuiltInMetadata.ColumnUniqueness.Handler {
   @Override
   public Boolean areColumnsUnique(
       RelNode node, RelMetadataQuery query, ImmutableBitSet columns, boolean ignoreNulls) {
-    return isKey(node, columns);
+    return isKey(node, columns, ignoreNulls);
   }
 
-  private static boolean isKey(RelNode node, ImmutableBitSet columns) {
+  private static boolean isKey(RelNode node, ImmutableBitSet columns, boolean ignoreNulls) {
     Work.checkpoint();
     return switch (node.stripped()) {
-      case TableScan scan -> isKey(scan.getTable().unwrap(TableDescriptor.class), columns);
-      case Filter filter -> isKey(filter.getInput(), columns.union(fixed(filter.getCondition())));
-      case SecurityBarrier barrier -> isKey(barrier.getInput(), columns);
-      case Project project -> isKey(project.getInput(), sources(project, columns));
+      case TableScan scan ->
+          isKey(scan.getTable().unwrap(TableDescriptor.class), columns, ignoreNulls);
+      case Filter filter ->
+          isKey(filter.getInput(), columns.union(fixed(filter.getCondition())), ignoreNulls);
+      case SecurityBarrier barrier -> isKey(barrier.getInput(), columns, ignoreNulls);
+      case Project project -> isKey(project.getInput(), sources(project, columns), ignoreNulls);
       case Aggregate aggregate ->
           aggregate.getGroupSets().size() == 1
               && columns.contains(ImmutableBitSet.range(aggregate.getGroupCount()));
-      case Sort sort -> Trees.count(sort.fetch) == 1 || isKey(sort.getInput(), columns);
+      case Sort sort ->
+          Trees.count(sort.fetch) == 1 || isKey(sort.getInput(), columns, ignoreNulls);
       case Values values -> values.getTuples().size() <= 1;
-      case Join join -> !join.getJoinType().projectsRight() && isKey(join.getLeft(), columns);
+      case Join join ->
+          !join.getJoinType().projectsRight() && isKey(join.getLeft(), columns, ignoreNulls);
       case SetOp operation ->
           !operation.all && columns.cardinality() == operation.getRowType().getFieldCount();
       case Collect _ -> true;
@@ -60,19 +66,27 @@ final class Keys implements BuiltInMetadata.ColumnUniqueness.Handler {
     };
   }
 
-  private static boolean isKey(@Nullable TableDescriptor table, ImmutableBitSet columns) {
+  private static boolean isKey(
+      @Nullable TableDescriptor table, ImmutableBitSet columns, boolean ignoreNulls) {
     if (table == null || columns.isEmpty() || (table.isPartitioned() && table.hasImplicitKey())) {
       return false;
     }
     List<ColumnDescriptor> all = table.publicColumns();
     Set<Integer> ids = new HashSet<>();
     for (int column : columns) {
-      if (!all.get(column).nullable()) {
+      if (ignoreNulls || !all.get(column).nullable()) {
         ids.add(all.get(column).id());
       }
     }
-    // Only the storage key holds at every moment, whatever is being built or deferred.
-    return ids.containsAll(table.primary().columnIds());
+    return ids.containsAll(table.primary().columnIds())
+        // The index of a partitioned table may still lack that of a partition.
+        || (!table.isPartitioned()
+            && Each.any(
+                table.publicIndexes(),
+                index ->
+                    index.unique()
+                        && index.conditionColumnId() == 0
+                        && ids.containsAll(index.columnIds())));
   }
 
   /// The columns that have one value in all rows that pass.

@@ -1,6 +1,7 @@
 package io.massifdb.planner.partition;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.expression.Expression;
@@ -17,6 +18,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Pruning;
 import io.massifdb.planner.translate.Piece;
 import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.planner.translate.RowGoals;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -26,6 +28,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// is best for that leaf.
 public final class PartitionReads {
   private final QueryPlanner queries;
+  private final RowGoals goals;
   private final TableDescriptor table;
   private final LeafReader reader;
 
@@ -50,7 +54,9 @@ public final class PartitionReads {
   /// The leaves that constants leave, and how parameters choose among them.
   private record Survivors(List<TableDescriptor> leaves, PartitionChoice choice) {}
 
-  public PartitionReads(QueryPlanner queries, TableDescriptor table, LeafReader reader) {
+  public PartitionReads(
+      QueryPlanner queries, RowGoals goals, TableDescriptor table, LeafReader reader) {
+    this.goals = goals;
     this.queries = queries;
     this.table = table;
     this.reader = reader;
@@ -76,12 +82,64 @@ public final class PartitionReads {
     if (first.keys().isEmpty()) {
       return first.limited(append(survivors, wide, conditions, locking, null));
     }
-    if (!locking.locks()) {
-      boolean repeatable = !Each.any(first.values(), ExpressionTree::isVolatile);
-      return first.of(
-          append(survivors, wide, conditions, locking, repeatable ? first.fromStart() : null));
+    if (locking.locks()) {
+      return null;
     }
-    return null;
+    if (!first.isRepeatable()) {
+      return first.of(append(survivors, wide, conditions, locking, null));
+    }
+    Supplier<Piece> ofEach = () -> append(survivors, wide, conditions, locking, first.fromStart());
+    FirstRows.Key leading = first.keys().getFirst();
+    if (areInOrder(table, survivors.choice, leading.value())) {
+      return first.limited(changed(ofEach.get(), it -> leading.descending() ? it.reversed() : it));
+    }
+    boolean merges =
+        first.isOverPlainColumns() && survivors.leaves.size() <= RowGoals.MERGED_INPUTS_MAX;
+    if (first.limit() != null) {
+      return merges ? first.limited(merged(ofEach.get(), first)) : first.of(ofEach.get());
+    }
+    RowGoals.Choice choice =
+        goals.choose(append(survivors, wide, conditions, locking, null), first);
+    if (merges && choice.isOpen()) {
+      choice.offer(merged(ofEach.get(), first), first.keys().size());
+    }
+    return choice.best();
+  }
+
+  private static Piece merged(Piece leaves, FirstRows first) {
+    return changed(leaves, it -> it.merging(first.map(leaves::map).sortKeys()));
+  }
+
+  private static Piece changed(Piece leaves, UnaryOperator<PhysicalPlan.Append> change) {
+    return new Piece(
+        change.apply((PhysicalPlan.Append) leaves.plan()), leaves.positions(), leaves.rows());
+  }
+
+  /// Whether all values of the key in one leaf are below those in the next. A default partition may
+  /// hold values from between the others, and NULL.
+  private boolean areInOrder(TableDescriptor node, PartitionChoice choice, Expression key) {
+    if (!(choice instanceof PartitionChoice.Among among)) {
+      return true;
+    }
+    PartitionScheme scheme = among.scheme();
+    boolean ordered =
+        among.partitions().size() <= 1
+            || (scheme.strategy() == Partitioning.Strategy.RANGE
+                && !among.partitions().containsKey(scheme.defaultPartition())
+                && scheme.types().equals(List.of(key.type()))
+                && keysOf(node).equals(List.of(key)));
+    return ordered
+        && Each.all(
+            among.partitions().entrySet(),
+            it -> areInOrder(child(scheme, it.getKey()), it.getValue(), key));
+  }
+
+  private List<Expression> keysOf(TableDescriptor node) {
+    return PartitionKeys.of(node, PartitionKeys.columnsOf(table.publicColumns()), queries);
+  }
+
+  private TableDescriptor child(PartitionScheme scheme, int number) {
+    return queries.catalog().table(scheme.partitions().get(number).tableId()).orElseThrow();
   }
 
   private PartitionChoice choice(
@@ -91,18 +149,13 @@ public final class PartitionReads {
       return new PartitionChoice.Input(leaves.size() - 1);
     }
     PartitionScheme scheme = PartitionScheme.of(node);
-    Pruning pruning =
-        KeyFacts.of(
-            conditions,
-            PartitionKeys.of(node, PartitionKeys.columnsOf(table.publicColumns()), queries));
+    Pruning pruning = KeyFacts.of(conditions, keysOf(node));
     Map<Integer, PartitionChoice> partitions = new TreeMap<>();
     BitSet left =
         pruning.partitions(
             scheme, it -> it instanceof Expression.Constant constant ? constant : null);
     for (int number : left.stream().toArray()) {
-      TableDescriptor child =
-          queries.catalog().table(scheme.partitions().get(number).tableId()).orElseThrow();
-      partitions.put(number, choice(child, conditions, leaves));
+      partitions.put(number, choice(child(scheme, number), conditions, leaves));
     }
     return new PartitionChoice.Among(scheme, pruning, partitions);
   }
@@ -149,7 +202,13 @@ public final class PartitionReads {
     }
     PhysicalPlan.Append append =
         new PhysicalPlan.Append(
-            columns, table.name(), inputs, survivors.choice, leavesOne(survivors.choice));
+            columns,
+            table.name(),
+            inputs,
+            survivors.choice,
+            leavesOne(survivors.choice),
+            false,
+            List.of());
     return new Piece(
         append, positions, Math.max(1, append.single() ? rows / Math.max(1, inputs.size()) : rows));
   }

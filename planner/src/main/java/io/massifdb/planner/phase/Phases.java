@@ -21,8 +21,10 @@ import io.massifdb.planner.rule.VolatileAfterSortRule;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.rules.SubQueryRemoveRule;
 
 /// Logical optimisation: the phases in their order, each with its rules.
@@ -55,16 +57,8 @@ public final class Phases {
           new SubQueryRule(SubQueryRemoveRule.Config.FILTER),
           new SubQueryRule(SubQueryRemoveRule.Config.JOIN));
 
-  private static final Phase DECORRELATION = new Phase("decorrelation", new DecorrelateRule());
-
   private static final Phase SIMPLIFICATION =
-      new Phase(
-          "simplification",
-          new OuterToAntiJoinRule(),
-          CalciteRules.PROJECT_JOIN_REMOVE,
-          CalciteRules.PROJECT_MERGE,
-          CalciteRules.PROJECT_REMOVE,
-          CalciteRules.SORT_UNION_TRANSPOSE);
+      new Phase("simplification", new OuterToAntiJoinRule(), CalciteRules.PROJECT_MERGE);
 
   private final boolean decorrelates;
   private final Consumer<String> trace;
@@ -79,13 +73,23 @@ public final class Phases {
   /// The names of all rules, as the trace has them.
   public static List<String> ruleNames() {
     return Stream.of(
-            EVALUATION_ORDER, GUARDS, SEMI_JOINS, SUB_QUERIES, DECORRELATION, SIMPLIFICATION)
+            EVALUATION_ORDER,
+            GUARDS,
+            SEMI_JOINS,
+            SUB_QUERIES,
+            decorrelation(_ -> 0),
+            SIMPLIFICATION)
         .flatMap(phase -> phase.rules().stream().map(Phase::name))
         .distinct()
         .toList();
   }
 
-  public RelNode optimize(RelNode root) {
+  private static Phase decorrelation(ToDoubleFunction<RelNode> costs) {
+    return new Phase("decorrelation", new DecorrelateRule(costs));
+  }
+
+  /// @param costs gives the total cost of the best plan for a tree without sub-queries
+  public RelNode optimize(RelNode root, ToDoubleFunction<RelNode> costs) {
     Survey tree = EVALUATION_ORDER.apply(new Survey(root), trace);
     if (Each.any(tree.nodes(), it -> it instanceof LockingScan scan && !scan.isDeferred())) {
       tree = new Survey(LockPlacement.placed(tree.root()));
@@ -95,7 +99,9 @@ public final class Phases {
       tree = decorrelates ? SEMI_JOINS.apply(tree, trace) : tree;
       tree = SUB_QUERIES.apply(tree, trace);
     }
-    tree = decorrelates ? DECORRELATION.apply(tree, trace) : tree;
+    if (decorrelates && Each.any(tree.nodes(), Correlate.class::isInstance)) {
+      tree = decorrelation(costs).apply(tree, trace);
+    }
     return SIMPLIFICATION.apply(tree, trace).root();
   }
 

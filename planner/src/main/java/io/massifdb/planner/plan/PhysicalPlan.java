@@ -146,16 +146,29 @@ public sealed interface PhysicalPlan {
   /// run leave.
   ///
   /// @param single whether a run reads one input at most
+  /// @param reverse whether the inputs are read from the last to the first
+  /// @param mergeKeys the order in which each input delivers its rows, and in which they are
+  ///   merged; empty to read one input after the other
   record Append(
       List<OutputColumn> columns,
       String tableName,
       List<PhysicalPlan> inputs,
       PartitionChoice choice,
-      boolean single)
+      boolean single,
+      boolean reverse,
+      List<SortKey> mergeKeys)
       implements PhysicalPlan {
     @Override
     public List<PhysicalPlan> children() {
       return inputs;
+    }
+
+    public Append reversed() {
+      return new Append(columns, tableName, inputs, choice, single, true, List.of());
+    }
+
+    public Append merging(List<SortKey> keys) {
+      return new Append(columns, tableName, inputs, choice, single, false, List.copyOf(keys));
     }
   }
 
@@ -237,13 +250,28 @@ public sealed interface PhysicalPlan {
       PhysicalPlan input,
       List<Integer> groups,
       List<List<Integer>> groupSets,
-      List<AggregateCall> calls)
-      implements Unary {
+      List<AggregateCall> calls,
+      List<SortKey> presorted)
+      implements Incremental {
+    public Aggregate(
+        List<OutputColumn> columns,
+        PhysicalPlan input,
+        List<Integer> groups,
+        List<List<Integer>> groupSets,
+        List<AggregateCall> calls) {
+      this(columns, input, groups, groupSets, calls, List.of());
+    }
+
     public Aggregate {
+      presorted = List.copyOf(presorted);
       columns = List.copyOf(columns);
       groups = List.copyOf(groups);
       groupSets = Each.map(groupSets, List::copyOf);
       calls = List.copyOf(calls);
+    }
+
+    public Aggregate streaming(List<SortKey> inputOrder) {
+      return new Aggregate(columns, input, groups, groupSets, calls, inputOrder);
     }
   }
 
@@ -260,8 +288,14 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  record Sort(PhysicalPlan input, List<SortKey> keys) implements Unary {
+  record Sort(PhysicalPlan input, List<SortKey> keys, List<SortKey> presorted)
+      implements Incremental {
+    public Sort(PhysicalPlan input, List<SortKey> keys) {
+      this(input, keys, List.of());
+    }
+
     public Sort {
+      presorted = List.copyOf(presorted);
       keys = List.copyOf(keys);
     }
 
@@ -285,8 +319,19 @@ public sealed interface PhysicalPlan {
   }
 
   /// A limit that evaluates to NULL is none.
-  record Limit(PhysicalPlan input, @Nullable Expression limit, @Nullable Expression offset)
+  ///
+  /// @param ties further rows are delivered while they equal the last one by these keys; empty for
+  ///   an exact limit
+  record Limit(
+      PhysicalPlan input,
+      @Nullable Expression limit,
+      @Nullable Expression offset,
+      List<SortKey> ties)
       implements Unary {
+    public Limit(PhysicalPlan input, @Nullable Expression limit, @Nullable Expression offset) {
+      this(input, limit, offset, List.of());
+    }
+
     @Override
     public List<OutputColumn> columns() {
       return input.columns();
@@ -305,16 +350,19 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// Window functions of one window. Output: the input's columns, then one for each call.
+  /// Window functions of one window. Output: the input's columns, then one for each call. The rows
+  /// of a partition come together and in the window's order.
   record Window(
       List<OutputColumn> columns,
       PhysicalPlan input,
       List<Integer> partition,
       List<SortKey> order,
       WindowFrame frame,
-      List<WindowCall> calls)
-      implements Unary {
+      List<WindowCall> calls,
+      List<SortKey> presorted)
+      implements Incremental {
     public Window {
+      presorted = List.copyOf(presorted);
       columns = List.copyOf(columns);
       partition = List.copyOf(partition);
       order = List.copyOf(order);
@@ -388,7 +436,7 @@ public sealed interface PhysicalPlan {
 
   /// Joins each input row with the entries of an index whose first key columns have the values that
   /// the keys give. Many input rows are looked up at once. Also the read of base rows behind a
-  /// secondary index.
+  /// secondary index. It keeps the order of the input.
   ///
   /// @param kind INNER, LEFT, SEMI or ANTI
   /// @param entries how entries are read and tested; its spans are the whole index
@@ -428,8 +476,20 @@ public sealed interface PhysicalPlan {
   }
 
   /// UNION, INTERSECT or EXCEPT of inputs with the same column types.
-  record SetOperation(List<OutputColumn> columns, Kind kind, boolean all, List<PhysicalPlan> inputs)
+  ///
+  /// @param mergeKeys for UNION ALL, as in [Append]
+  record SetOperation(
+      List<OutputColumn> columns,
+      Kind kind,
+      boolean all,
+      List<PhysicalPlan> inputs,
+      List<SortKey> mergeKeys)
       implements PhysicalPlan {
+    public SetOperation(
+        List<OutputColumn> columns, Kind kind, boolean all, List<PhysicalPlan> inputs) {
+      this(columns, kind, all, inputs, List.of());
+    }
+
     /// Which operation.
     public enum Kind {
       UNION,
@@ -731,7 +791,9 @@ public sealed interface PhysicalPlan {
   record Cte(int id, PhysicalPlan plan) {}
 
   /// The rows of a [Cte].
-  record CteScan(List<OutputColumn> columns, int id, String name) implements Leaf {
+  ///
+  /// @param rows how many it is expected to have
+  record CteScan(List<OutputColumn> columns, int id, String name, double rows) implements Leaf {
     public CteScan {
       columns = List.copyOf(columns);
     }
@@ -755,6 +817,14 @@ public sealed interface PhysicalPlan {
     default List<PhysicalPlan> children() {
       return List.of(input());
     }
+  }
+
+  /// A node that must see all rows of a group before it delivers one of them. If its input is
+  /// sorted already, it works on one group after the other and keeps their order.
+  sealed interface Incremental extends Unary {
+    /// The order of the input, whose columns are all keys of the node. Without any, the node reads
+    /// its whole input first.
+    List<SortKey> presorted();
   }
 
   /// A node with two inputs.

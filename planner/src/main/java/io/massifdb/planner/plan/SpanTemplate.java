@@ -9,7 +9,9 @@ import java.util.function.Predicate;
 /// A branch tells what is known of the first key columns. Only its last entry may be a range; the
 /// entries before it are points or NULL, and its spans are all their combinations. An empty branch
 /// is the whole index.
-public record SpanTemplate(List<List<ColumnSpan>> branches) {
+///
+/// @param coverage the estimated share of the table's rows that have an entry in the index
+public record SpanTemplate(List<List<ColumnSpan>> branches, double coverage) {
   public static final SpanTemplate ALL = of(List.of());
 
   public SpanTemplate {
@@ -21,6 +23,10 @@ public record SpanTemplate(List<List<ColumnSpan>> branches) {
         }
       }
     }
+  }
+
+  public SpanTemplate(List<List<ColumnSpan>> branches) {
+    this(branches, 1);
   }
 
   public static SpanTemplate of(List<ColumnSpan> branch) {

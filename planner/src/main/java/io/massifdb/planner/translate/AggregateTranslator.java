@@ -4,14 +4,20 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.access.Extremes;
+import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.decorrelate.SingleValue;
 import io.massifdb.planner.distribute.PartialAggregates;
+import io.massifdb.planner.join.JoinOrder;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.GroupingMark;
@@ -29,12 +35,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.hint.RelHint;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 
 /// Translates grouping: resolves the aggregates in our library, and puts what they need beside the
 /// input's columns.
@@ -47,6 +59,9 @@ public final class AggregateTranslator {
   /// compared unless somebody wants them.
   public static final RelHint LAST_KEY_DECIDES = RelHint.builder("LAST_KEY_DECIDES").build();
 
+  /// Without ORDER BY any group column could lead; so many of them are tried.
+  private static final int UNORDERED_KEYS_MAX = 3;
+
   private final RelTranslator translator;
   private final CardinalityEstimator estimator;
   private final PartialAggregates phases;
@@ -58,9 +73,121 @@ public final class AggregateTranslator {
     this.phases = phases;
   }
 
-  /// @param needed columns of the aggregate that must be carried
-  /// @param conditions conditions over its columns; those on group columns are tested below as well
-  Piece translate(Aggregate aggregate, SortedSet<Integer> needed, List<Expression> conditions) {
+  /// @param asked columns of the aggregate that must be carried
+  /// @param conditions conditions over its columns; those on group columns are tested below
+  /// @param first null = all rows, in any order
+  Piece translate(
+      Aggregate aggregate,
+      SortedSet<Integer> asked,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    SortedSet<Integer> needed = RelTranslator.withColumns(asked, conditions);
+    if (changesNothing(aggregate)) {
+      return ungrouped(aggregate, asked, conditions, first);
+    }
+    RelNode outerRows =
+        needed.tailSet(aggregate.getGroupCount()).isEmpty() ? outerRows(aggregate) : null;
+    if (outerRows != null) {
+      Piece rows =
+          first == null
+              ? translator.translate(outerRows, asked, conditions)
+              : translator.first(outerRows, asked, conditions, first);
+      return rows.shifted(0, aggregate.getRowType().getFieldCount());
+    }
+    Grouped whole = grouped(aggregate, needed, conditions, null);
+    if (first == null) {
+      return whole.groups();
+    }
+    RowGoals.Choice choice = translator.goals().choose(whole.groups(), first);
+    for (FirstRows order : streamingOrders(aggregate, needed, conditions, first)) {
+      if (choice.isOpen()) {
+        FirstRows goal =
+            choice.goalFor(order.over(aggregate.getGroupSet().asList()::get), whole.inputRows());
+        choice.offer(
+            grouped(aggregate, needed, conditions, goal).groups(),
+            Math.min(order.keys().size(), first.keys().size()));
+      }
+    }
+    return choice.best();
+  }
+
+  /// The outer rows of a sub-query that has become a grouped left join; null for another form. They
+  /// are the result if nobody reads the sub-query's values.
+  private static @Nullable RelNode outerRows(Aggregate aggregate) {
+    return aggregate.getHints().contains(LAST_KEY_DECIDES)
+            && aggregate.getInput() instanceof Project project
+            && project.getInput() instanceof Join join
+            && join.getJoinType() == JoinRelType.LEFT
+            && join.getLeft().getRowType().getFieldCount() == aggregate.getGroupCount()
+        ? join.getLeft()
+        : null;
+  }
+
+  /// A DISTINCT or GROUP BY without aggregates over rows that differ already.
+  private static boolean changesNothing(Aggregate aggregate) {
+    return aggregate.getAggCallList().isEmpty()
+        && aggregate.getGroupCount() > 0
+        && aggregate.getGroupSets().size() == 1
+        && Boolean.TRUE.equals(
+            aggregate
+                .getCluster()
+                .getMetadataQuery()
+                .areColumnsUnique(aggregate.getInput(), aggregate.getGroupSet()))
+        && !Volatility.isVolatile(aggregate.getInput())
+        && !Trees.locks(aggregate.getInput());
+  }
+
+  private Piece ungrouped(
+      Aggregate aggregate,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    RelNode input = aggregate.getInput();
+    RelNode columns =
+        Trees.project(
+            input,
+            Each.map(
+                aggregate.getGroupSet().asList(), it -> RexInputRef.of(it, input.getRowType())));
+    return first == null
+        ? translator.translate(columns, needed, conditions)
+        : translator.first(columns, needed, conditions, first);
+  }
+
+  /// The orders of the input in which the first groups are complete before the others begin.
+  private static List<FirstRows> streamingOrders(
+      Aggregate aggregate,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      FirstRows first) {
+    SortedSet<Integer> keys = keys(aggregate, needed, conditions);
+    if (keys.isEmpty()
+        || aggregate.getGroupSets().size() != 1
+        || Each.any(conditions, ExpressionTree::isVolatile)
+        || Volatility.isVolatile(aggregate)
+        || Trees.locks(aggregate)) {
+      return List.of();
+    }
+    if (!first.keys().isEmpty()) {
+      FirstRows order = first.prefix(key -> key instanceof Column it && keys.contains(it.index()));
+      return order.keys().isEmpty() ? List.of() : List.of(order);
+    }
+    List<SqlType> types = RelTranslator.types(aggregate);
+    return keys.stream()
+        .filter(key -> KeyCodec.isSupported(types.get(key)) && KeyCodec.keepsOrder(types.get(key)))
+        .limit(UNORDERED_KEYS_MAX)
+        .map(key -> new FirstRows.Key(new Column(key, types.get(key)), false, false))
+        .map(key -> first.orderedBy(List.of(key)))
+        .toList();
+  }
+
+  private record Grouped(Piece groups, double inputRows) {}
+
+  /// @param ofInput the order in which to stream, over group columns of the input; null to hash
+  private Grouped grouped(
+      Aggregate aggregate,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows ofInput) {
     List<Integer> groups = aggregate.getGroupSet().asList();
     int groupCount = groups.size();
     SortedSet<Integer> keys = keys(aggregate, needed, conditions);
@@ -74,11 +201,16 @@ public final class AggregateTranslator {
       }
     }
     Piece extremes = Extremes.rows(aggregate, inputNeeded, translator);
+    List<Expression> below =
+        Each.map(
+            Each.filter(conditions, it -> isOfGroups(aggregate, it)),
+            it -> ExpressionTree.mapColumns(it, groups::get));
     Piece input =
         extremes != null
             ? extremes
-            : translator.translate(
-                aggregate.getInput(), inputNeeded, groupConditions(aggregate, groups, conditions));
+            : ofInput == null
+                ? translator.translate(aggregate.getInput(), inputNeeded, below)
+                : translator.first(aggregate.getInput(), inputNeeded, below, ofInput);
     Build build = new Build(input);
     int[] positions = new int[aggregate.getRowType().getFieldCount()];
     Arrays.fill(positions, Piece.ABSENT);
@@ -111,16 +243,19 @@ public final class AggregateTranslator {
       columns.add(new OutputColumn(names.get(groupCount + index), translated.type()));
       calls.add(translated);
     }
+    PhysicalPlan.Aggregate hashed =
+        new PhysicalPlan.Aggregate(
+            columns,
+            build.input(),
+            groupColumns,
+            keys.size() == groupCount
+                ? groupSets(aggregate, groups)
+                : List.of(List.copyOf(IntStream.range(0, keys.size()).boxed().toList())),
+            calls);
     PhysicalPlan plan =
-        phases.split(
-            new PhysicalPlan.Aggregate(
-                columns,
-                build.input(),
-                groupColumns,
-                keys.size() == groupCount
-                    ? groupSets(aggregate, groups)
-                    : List.of(List.copyOf(IntStream.range(0, keys.size()).boxed().toList())),
-                calls));
+        ofInput == null
+            ? streamedIfSorted(phases.split(hashed))
+            : hashed.streaming(ofInput.map(input::map).sortKeys());
     if (literals) {
       List<OutputColumn> all = new ArrayList<>();
       for (int i = 0; i < outputs.size(); i++) {
@@ -128,7 +263,26 @@ public final class AggregateTranslator {
       }
       plan = new Compute(all, plan, null, outputs);
     }
-    return new Piece(plan, positions, estimator.rows(plan));
+    return new Grouped(
+        RelTranslator.filtered(
+            new Piece(plan, positions, estimator.rows(plan)),
+            Each.filter(conditions, it -> !isOfGroups(aggregate, it))),
+        input.rows());
+  }
+
+  /// Many groups that come in order need not be held in memory together.
+  private PhysicalPlan streamedIfSorted(PhysicalPlan plan) {
+    if (plan instanceof PhysicalPlan.Aggregate aggregate && aggregate.groupSets().size() == 1) {
+      PhysicalPlan input = aggregate.input();
+      for (int column : aggregate.groups()) {
+        List<SortKey> order = List.of(new SortKey(column, false, false));
+        if (RowOrders.has(input, order)
+            && estimator.groups(input, List.of(column), estimator.rows(input)) > Batch.CAPACITY) {
+          return aggregate.streaming(order);
+        }
+      }
+    }
+    return plan;
   }
 
   /// Which group columns are looked at, by their place among them.
@@ -159,23 +313,12 @@ public final class AggregateTranslator {
     }
   }
 
-  /// Conditions that may be tested before grouping: those on columns that are in every grouping
+  /// Whether a condition may be tested before grouping, since its columns are in every grouping
   /// set.
-  private static List<Expression> groupConditions(
-      Aggregate aggregate, List<Integer> groups, List<Expression> conditions) {
-    if (aggregate.getGroupSets().size() != 1) {
-      return List.of();
-    }
-    List<Expression> below = new ArrayList<>();
-    for (Expression condition : conditions) {
-      SortedSet<Integer> columns = ExpressionTree.columns(condition);
-      if (!columns.isEmpty()
-          && columns.last() < groups.size()
-          && !ExpressionTree.isVolatile(condition)) {
-        below.add(ExpressionTree.mapColumns(condition, groups::get));
-      }
-    }
-    return below;
+  private static boolean isOfGroups(Aggregate aggregate, Expression condition) {
+    return aggregate.getGroupSets().size() == 1
+        && JoinOrder.touchesOnly(condition, 0, aggregate.getGroupCount())
+        && !ExpressionTree.isVolatile(condition);
   }
 
   private static List<List<Integer>> groupSets(Aggregate aggregate, List<Integer> groups) {
@@ -187,8 +330,7 @@ public final class AggregateTranslator {
   }
 
   /// The constant behind LITERAL_AGG, by which Calcite marks that a group exists.
-  private static @org.jspecify.annotations.Nullable Expression literal(
-      org.apache.calcite.rel.core.AggregateCall call) {
+  private static @Nullable Expression literal(org.apache.calcite.rel.core.AggregateCall call) {
     if (call.getAggregation().getKind() != SqlKind.LITERAL_AGG) {
       return null;
     }

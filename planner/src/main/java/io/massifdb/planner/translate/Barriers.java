@@ -44,9 +44,19 @@ public final class Barriers {
     if (locks) {
       return translator.lockedLate(barrier, needed, conditions, first);
     }
-    Piece rows =
-        RelTranslator.filtered(translator.translate(barrier.getInput(), carried, pushed), kept);
-    return first == null ? rows : first.of(rows);
+    Piece below = translator.translate(barrier.getInput(), carried, pushed);
+    Piece rows = RelTranslator.filtered(below, kept);
+    if (first == null) {
+      return rows;
+    }
+    RowGoals.Choice choice = translator.goals().choose(rows, first);
+    FirstRows order = first.prefix(it -> !mayLeak(it));
+    if (!order.keys().isEmpty() && choice.isOpen()) {
+      FirstRows goal = choice.goalFor(order, below.rows());
+      Piece ordered = translator.first(barrier.getInput(), carried, pushed, goal);
+      choice.offer(RelTranslator.filtered(ordered, kept), order.keys().size());
+    }
+    return choice.best();
   }
 
   /// A read by key locks before it tests, and would let a role hold up the rows of others.

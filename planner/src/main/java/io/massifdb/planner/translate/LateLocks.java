@@ -46,13 +46,17 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     if (node.ofMerge()) {
       carried.add(width() - 1);
     }
+    // The limit counts locked rows, and some candidates may be skipped or fail their second test.
+    FirstRows goal = first == null ? null : first.expecting(first.count());
     Piece rows =
         node.getInput() instanceof LockingScan scan
-            ? leaves.candidates(scan, carried, conditions)
-            : translator.translate(node.getInput(), carried, conditions);
+            ? leaves.candidates(scan, carried, conditions, goal)
+            : goal == null
+                ? translator.translate(node.getInput(), carried, conditions)
+                : translator.first(node.getInput(), carried, conditions, goal);
     PhysicalPlan plan =
         new PhysicalPlan.LockRows(
-            first == null ? rows.plan() : first.map(rows::map).sorted(rows.plan()),
+            rows.plan(),
             Each.map(lockedPins(), it -> locked(it, rows)),
             new Retest(
                 retest,

@@ -5,6 +5,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
@@ -18,8 +19,8 @@ import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.dml.IndexedLayouts;
 import io.massifdb.planner.join.LookupTarget;
-import io.massifdb.planner.partition.PartitionLookups;
 import io.massifdb.planner.partition.PartitionReads;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
@@ -34,16 +35,17 @@ import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
@@ -55,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 public final class Leaves {
   /// What a scan of a table costs beyond its rows when some of them are to be locked: it conflicts
   /// with all who change others. Lookups are better then, however small the table is.
-  private static final double CONFLICT_COST = 50 * JoinCosts.REQUEST;
+  public static final double CONFLICT_COST = 50 * JoinCosts.REQUEST;
 
   /// By the identity of descriptors, which never change. Plans share them, too.
   private static final ConcurrentMap<TableDescriptor, TableLayout> LAYOUTS =
@@ -65,7 +67,7 @@ public final class Leaves {
   private final CardinalityEstimator estimator;
   private final AccessPaths accessPaths;
   private final QueryPlanner queries;
-  private final PartitionLookups partitionLookups = new PartitionLookups();
+  private final RowGoals goals;
 
   private final Function<TableDescriptor, Map<Integer, Expression>> indexExpressions;
 
@@ -79,6 +81,7 @@ public final class Leaves {
     this.indexExpressions = indexExpressions;
     this.catalog = catalog;
     this.estimator = estimator;
+    this.goals = new RowGoals(estimator);
     this.accessPaths = new AccessPaths(estimator, settings.allows(Technique.INDEX_SCAN));
   }
 
@@ -111,20 +114,6 @@ public final class Leaves {
     return scan.getTable().unwrap(TableDescriptor.class) != null;
   }
 
-  /// A piece that is a plain read, in the order of the keys; null when that does not pay.
-  ///
-  /// @param rows that come of the whole piece, and of which the first are wanted
-  public @Nullable Piece inOrder(Piece piece, FirstRows first, double rows) {
-    LookupTarget target = piece.lookup();
-    if (target == null || !target.ordinals().keySet().containsAll(first.columns())) {
-      return null;
-    }
-    FirstRows ofTable = first.over(column -> Objects.requireNonNull(target.ordinals().get(column)));
-    PhysicalPlan plan = accessPaths.inOrder(target.read(), ofTable, rows, target.scanCost());
-    double read = Math.max(1, piece.rows() * Math.min(1, first.count() / rows));
-    return plan == null ? null : new Piece(plan, piece.positions(), read);
-  }
-
   /// @param first null = all rows, in any order
   /// @return null if the read would lock rows that it does not deliver
   @Nullable Piece table(
@@ -147,7 +136,7 @@ public final class Leaves {
         : rows;
   }
 
-  private static boolean readsByKey(PhysicalPlan plan) {
+  public static boolean readsByKey(PhysicalPlan plan) {
     return plan instanceof PhysicalPlan.Leaf
         ? plan instanceof PhysicalPlan.PointGet
         : !(plan instanceof PhysicalPlan.KeyLookup)
@@ -155,9 +144,15 @@ public final class Leaves {
   }
 
   /// The rows of a table that the node right above locks.
-  Piece candidates(LockingScan scan, SortedSet<Integer> needed, List<Expression> conditions) {
+  ///
+  /// @param first null = in any order
+  Piece candidates(
+      LockingScan scan,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
     return Objects.requireNonNull(
-        read(scan, needed, conditions, Locking.of(scan.lock()).ofCandidates(), null));
+        read(scan, needed, conditions, Locking.of(scan.lock()).ofCandidates(), first));
   }
 
   private @Nullable Piece read(
@@ -173,34 +168,18 @@ public final class Leaves {
     PartitionReads partitions =
         new PartitionReads(
             queries,
+            goals,
             descriptor,
             (leaf, columns, tests, locks, some) ->
                 stored(leaf, columns, tests, locks, some, false));
     if (first != null) {
       return partitions.first(needed, conditions, locking, first);
     }
-    Piece piece = partitions.read(needed, conditions, locking);
-    if (!locking.locks()) {
-      List<Integer> shown = List.copyOf(needed);
-      partitionLookups.add(
-          piece.plan(),
-          new PartitionLookups.Read(
-              () -> scan.getCluster().createCorrel().getId(),
-              scan instanceof LockingScan ? CONFLICT_COST : 0,
-              more ->
-                  partitions.read(
-                      needed,
-                      Stream.concat(
-                              conditions.stream(),
-                              more.stream().map(it -> ExpressionTree.mapColumns(it, shown::get)))
-                          .toList(),
-                      locking)));
-    }
-    return piece;
+    return partitions.read(needed, conditions, locking);
   }
 
-  public PartitionLookups partitionLookups() {
-    return partitionLookups;
+  public RowGoals goals() {
+    return goals;
   }
 
   QueryPlanner queries() {
@@ -230,7 +209,14 @@ public final class Leaves {
             IndexExpressions.replace(
                 ExpressionTree.mapColumns(value, column -> ordinals[column]), layout, generated);
     List<Expression> conjuncts = Each.map(conditions, ofTable);
-    AccessPaths.Read read = new AccessPaths.Read(layout, output, conjuncts, locking, generated);
+    AccessPaths.Read read =
+        new AccessPaths.Read(
+            layout,
+            output,
+            conjuncts,
+            locking,
+            generated,
+            exactPredicates(descriptor, layout, generated));
     int[] positions = new int[ordinals.length];
     Arrays.fill(positions, Piece.ABSENT);
     int place = 0;
@@ -251,6 +237,26 @@ public final class Leaves {
     return new Piece(plan, positions, estimator.rows(plan), lookup);
   }
 
+  private Set<Integer> exactPredicates(
+      TableDescriptor table, TableLayout layout, Map<Integer, Expression> generated) {
+    if (generated.isEmpty()) {
+      return Set.of();
+    }
+    Set<Integer> exact = new HashSet<>();
+    for (IndexLayout index : layout.secondaries()) {
+      Expression predicate = generated.get(index.condition());
+      if (predicate != null
+          && IndexedLayouts.isRepeatable(
+              table,
+              table.column(layout.columns().get(index.condition()).id()),
+              predicate,
+              catalog)) {
+        exact.add(index.condition());
+      }
+    }
+    return exact;
+  }
+
   Piece function(TableFunctionScan scan, RexTranslator rex) {
     RexCall call = (RexCall) scan.getCall();
     TableFunctionOperator operator = (TableFunctionOperator) call.getOperator();
@@ -261,14 +267,14 @@ public final class Leaves {
     for (int i = 0; i < types.size(); i++) {
       columns.add(new OutputColumn(scan.getRowType().getFieldNames().get(i), types.get(i)));
     }
-    return Piece.identity(
+    PhysicalPlan plan =
         new FunctionScan(
             columns,
             resolved.function(),
             Calls.cast(arguments, resolved.arguments()),
             resolved.result(),
-            operator.ordinality()),
-        1000);
+            operator.ordinality());
+    return Piece.identity(plan, estimator.rows(plan));
   }
 
   /// The name in the library of a function in FROM.

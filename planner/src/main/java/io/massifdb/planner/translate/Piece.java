@@ -3,6 +3,7 @@ package io.massifdb.planner.translate;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.join.JoinInput;
 import io.massifdb.planner.join.LookupTarget;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
@@ -20,12 +21,21 @@ import org.jspecify.annotations.Nullable;
 ///   not carried
 /// @param rows estimated number of rows
 /// @param lookup set when the piece is a plain read of a table, which a join may replace by lookups
+/// @param input set when the piece is an input of a join, which may plan it again for its own rows
 public record Piece(
-    PhysicalPlan plan, int[] positions, double rows, @Nullable LookupTarget lookup) {
+    PhysicalPlan plan,
+    int[] positions,
+    double rows,
+    @Nullable LookupTarget lookup,
+    @Nullable JoinInput input) {
   public static final int ABSENT = -1;
 
   public Piece(PhysicalPlan plan, int[] positions, double rows) {
     this(plan, positions, rows, null);
+  }
+
+  public Piece(PhysicalPlan plan, int[] positions, double rows, @Nullable LookupTarget lookup) {
+    this(plan, positions, rows, lookup, null);
   }
 
   /// All columns in their order.
@@ -68,7 +78,7 @@ public record Piece(
   }
 
   /// Exactly these logical columns, in this order, with these names and types.
-  Piece exactly(List<Integer> columns, List<String> names, List<SqlType> types) {
+  public Piece exactly(List<Integer> columns, List<String> names, List<SqlType> types) {
     List<OutputColumn> output = new ArrayList<>();
     List<Expression> projections = new ArrayList<>();
     boolean same = columns.size() == width();

@@ -35,7 +35,6 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
-import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.algebra.SharedScan;
 import java.util.ArrayList;
@@ -43,21 +42,17 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.calcite.plan.RelOptTable;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Collect;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Filter;
-import org.apache.calcite.rel.core.Intersect;
 import org.apache.calcite.rel.core.Join;
-import org.apache.calcite.rel.core.Minus;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.RepeatUnion;
 import org.apache.calcite.rel.core.SetOp;
@@ -67,10 +62,7 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rel.type.RelDataTypeField;
-import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexOver;
-import org.apache.calcite.rex.RexShuttle;
 import org.jspecify.annotations.Nullable;
 
 /// From the logical algebra to physical plans, in one walk from the root. On the way down it
@@ -105,7 +97,7 @@ public final class RelTranslator {
     this.settings = settings;
     this.leaves = leaves;
     this.estimator = estimator;
-    this.joins = new JoinTranslator(this, leaves, estimator, settings);
+    this.joins = new JoinTranslator(this, leaves.goals(), estimator, settings);
     this.exchanges = new Exchanges(estimator, settings);
     this.phases =
         new PartialAggregates(estimator, exchanges, settings.allows(Technique.PARTIAL_AGGREGATE));
@@ -118,19 +110,27 @@ public final class RelTranslator {
     List<SqlType> types = types(node);
     types.replaceAll(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type);
     PhysicalPlan plan =
-        translate(rules.optimize(node), new TreeSet<>(all), List.of())
+        translate(rules.optimize(node, this::cost), new TreeSet<>(all), List.of())
             .exactly(all, names, types)
             .plan();
     return ctes.isEmpty() ? plan : new PhysicalPlan.WithCtes(ctes, plan);
   }
 
+  private double cost(RelNode node) {
+    return goals().costs().total(complete(node, List.of(), null).plan());
+  }
+
   private Piece shared(int id, String name, RelNode rows) {
     Piece scan = cteScans.get(id);
     if (scan == null) {
-      Piece whole = complete(rules.optimize(rows), List.of(), rows.getRowType().getFieldNames());
+      Piece whole =
+          translate(rules.optimize(rows, this::cost), new TreeSet<>(all(rows)), List.of())
+              .exactly(all(rows), rows.getRowType().getFieldNames(), types(rows));
       ctes.add(new PhysicalPlan.Cte(id, whole.plan()));
       scan =
-          Piece.identity(new PhysicalPlan.CteScan(whole.plan().columns(), id, name), whole.rows());
+          Piece.identity(
+              new PhysicalPlan.CteScan(whole.plan().columns(), id, name, whole.rows()),
+              whole.rows());
       cteScans.put(id, scan);
     }
     return scan;
@@ -138,7 +138,7 @@ public final class RelTranslator {
 
   /// An Apply starts its right side only for a left row, of which there is one or none here.
   private Piece gate(Gate gate) {
-    Piece input = complete(gate.getInput(), List.of(), gate.getRowType().getFieldNames());
+    Piece input = complete(gate.getInput(), List.of(), null);
     List<Expression> conditions = conjuncts(gate.getCondition(), List.of());
     if (conditions.isEmpty()) {
       return input;
@@ -164,13 +164,19 @@ public final class RelTranslator {
     return types;
   }
 
-  public Piece complete(RelNode node, List<Expression> conditions, List<String> names) {
+  /// All columns of the node, in their order and under their names.
+  ///
+  /// @param first null = all rows, in any order
+  public Piece complete(RelNode node, List<Expression> conditions, @Nullable FirstRows first) {
     List<Integer> all = all(node);
-    Piece piece = translate(node, new TreeSet<>(all), conditions);
-    return piece.exactly(all, names, types(node));
+    Piece piece =
+        first == null
+            ? translate(node, new TreeSet<>(all), conditions)
+            : first(node, new TreeSet<>(all), conditions, first);
+    return piece.exactly(all, node.getRowType().getFieldNames(), types(node));
   }
 
-  private static List<Integer> all(RelNode node) {
+  static List<Integer> all(RelNode node) {
     List<Integer> all = new ArrayList<>();
     for (int i = 0; i < node.getRowType().getFieldCount(); i++) {
       all.add(i);
@@ -196,11 +202,7 @@ public final class RelTranslator {
       case Project project -> project(project, needed, conditions, null);
       case TableScan scan -> leaves.scan(scan, needed, conditions);
       case Join join -> joins.join(join, needed, conditions, null);
-      case Aggregate aggregate ->
-          filtered(
-              new AggregateTranslator(this, estimator, phases)
-                  .translate(aggregate, withColumns(needed, conditions), conditions),
-              conditions);
+      case Aggregate aggregate -> aggregates().translate(aggregate, needed, conditions, null);
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
       case Values values -> filtered(values(values), conditions);
       case SharedScan scan ->
@@ -209,8 +211,8 @@ public final class RelTranslator {
               conditions);
       case Once once -> filtered(shared(once.cteId(), "sub-query", once.rows()), conditions);
       case ConflictRow row -> filtered(row.piece(), conditions);
-      case SetOp operation -> setOperation(operation, needed, conditions);
-      case Correlate correlate -> joins.correlate(correlate, conditions);
+      case SetOp operation -> new SetOperations(this, operation).translate(needed, conditions);
+      case Correlate correlate -> joins.correlate(correlate, conditions, null);
       case TableFunctionScan scan -> filtered(leaves.function(scan, rex), conditions);
       case Collect collect -> filtered(collect(collect), conditions);
       case RepeatUnion repeat -> filtered(recursion(repeat), conditions);
@@ -236,20 +238,26 @@ public final class RelTranslator {
               && sort.offset == null
               && first.keys().isEmpty()
               && volatileOf(conditions).isEmpty() ->
-          exchanged(
-              first(
-                  sort.getInput(),
-                  needed,
-                  conditions,
-                  new FirstRows(keys(sort), first.limit(), first.offset())));
+          exchanged(first(sort.getInput(), needed, conditions, first.orderedBy(keys(sort))));
       case SecurityBarrier barrier -> Barriers.translate(barrier, needed, conditions, first, this);
       case Filter filter -> first(filter.getInput(), needed, with(filter, conditions), first);
-      case Project project when !project.containsOver() ->
-          project(project, needed, conditions, first);
+      case Project project -> project(project, needed, conditions, first);
       case TableScan scan when Leaves.isStored(scan) -> table(scan, needed, conditions, first);
       case Join join -> joins.join(join, wide, conditions, first);
+      case Correlate correlate -> joins.correlate(correlate, conditions, first);
+      case Aggregate aggregate -> aggregates().translate(aggregate, wide, conditions, first);
+      case Union union when union.all ->
+          new SetOperations(this, union).first(wide, conditions, first);
       default -> first.of(translate(node, wide, conditions));
     };
+  }
+
+  private AggregateTranslator aggregates() {
+    return new AggregateTranslator(this, estimator, phases);
+  }
+
+  RowGoals goals() {
+    return leaves.goals();
   }
 
   private Piece table(
@@ -351,7 +359,7 @@ public final class RelTranslator {
       List<Expression> conditions,
       @Nullable FirstRows first) {
     if (WindowTranslator.isNeeded(project.getProjects())) {
-      return windowProject(project, conditions);
+      return new WindowProjects(this, estimator, project, conditions).translate(first);
     }
     // A volatile result is computed whether or not anybody reads it.
     SortedSet<Integer> needed = new TreeSet<>(asked);
@@ -416,49 +424,6 @@ public final class RelTranslator {
     return !Each.any(first.values(), key -> Inlining.bloats(key, projections));
   }
 
-  /// Only conditions that keep or drop whole partitions go below window functions.
-  private Piece windowProject(Project project, List<Expression> conditions) {
-    Map<Integer, Integer> keys = WindowTranslator.partitionColumns(project.getProjects());
-    List<Expression> pushed = new ArrayList<>();
-    List<Expression> kept = new ArrayList<>();
-    for (Expression condition : conditions) {
-      if (keys.keySet().containsAll(ExpressionTree.columns(condition))
-          && !ExpressionTree.isVolatile(condition)) {
-        pushed.add(
-            ExpressionTree.mapColumns(
-                condition, column -> Objects.requireNonNull(keys.get(column))));
-      } else {
-        kept.add(condition);
-      }
-    }
-    List<SqlType> types = types(project.getInput());
-    Piece input =
-        translate(
-            project.getInput(),
-            new TreeSet<>(RelOptUtil.InputFinder.bits(project.getProjects(), null).asList()),
-            pushed);
-    WindowTranslator windows = new WindowTranslator(rex, types, input);
-    Piece extended = windows.translate(project.getProjects());
-    List<SqlType> extendedTypes = new ArrayList<>(types);
-    extendedTypes.addAll(windows.resultTypes());
-    RexShuttle replacement =
-        new RexShuttle() {
-          @Override
-          public RexNode visitOver(RexOver over) {
-            Integer place = windows.results().get(over);
-            if (place == null) {
-              throw new AssertionError("an unknown window function: " + over);
-            }
-            return new RexInputRef(place, over.getType());
-          }
-        };
-    List<@Nullable Expression> projections = new ArrayList<>();
-    for (RexNode node : project.getProjects()) {
-      projections.add(ConstantFolder.fold(rex.translate(node.accept(replacement), extendedTypes)));
-    }
-    return filtered(computed(project, new TreeSet<>(all(project)), projections, extended), kept);
-  }
-
   private static Expression present(@Nullable Expression expression) {
     if (expression == null) {
       throw new AssertionError("the projection was not translated");
@@ -483,7 +448,7 @@ public final class RelTranslator {
         node -> node instanceof Column column ? present(projections.get(column.index())) : node);
   }
 
-  private static Piece computed(
+  static Piece computed(
       Project project,
       SortedSet<Integer> carried,
       List<@Nullable Expression> projections,
@@ -526,7 +491,7 @@ public final class RelTranslator {
   /// `ARRAY(SELECT ...)`: all rows in one array, which is empty when there is none.
   private Piece collect(Collect collect) {
     RelNode source = collect.getInput();
-    Piece input = complete(source, List.of(), source.getRowType().getFieldNames());
+    Piece input = complete(source, List.of(), null);
     SqlType element = input.plan().columns().getFirst().type();
     ResolvedFunction aggregate = Calls.resolve("array_agg", List.of(element));
     OutputColumn column =
@@ -584,25 +549,25 @@ public final class RelTranslator {
     SortedSet<Integer> carried = withColumns(needed, above);
     Expression offset = sort.offset == null ? null : count(sort.offset);
     FirstRows first =
-        new FirstRows(keys(sort), sort.fetch == null ? FirstRows.MANY : count(sort.fetch), offset);
+        new FirstRows(keys(sort), sort.fetch == null ? null : count(sort.fetch), offset);
     if (sort.fetch != null) {
       return filtered(exchanged(first(sort.getInput(), carried, pushed, first)), above);
     }
     Piece input = translate(sort.getInput(), withColumns(carried, first.values()), pushed);
     PhysicalPlan plan =
-        SortPlans.create(input.plan(), first.map(input::map).sortKeys(), null, offset);
+        SortPlans.create(input.plan(), first.map(input::map).sortKeys(), 0, null, offset);
     return filtered(exchanged(new Piece(plan, input.positions(), input.rows())), above);
   }
 
-  private Piece exchanged(Piece sorted) {
+  Piece exchanged(Piece sorted) {
     return new Piece(exchanges.sorted(sorted.plan()), sorted.positions(), sorted.rows());
   }
 
-  private static List<Expression> volatileOf(List<Expression> conditions) {
+  static List<Expression> volatileOf(List<Expression> conditions) {
     return Each.filter(conditions, ExpressionTree::isVolatile);
   }
 
-  private static List<Expression> stableOf(List<Expression> conditions) {
+  static List<Expression> stableOf(List<Expression> conditions) {
     return Each.filter(conditions, it -> !ExpressionTree.isVolatile(it));
   }
 
@@ -627,7 +592,7 @@ public final class RelTranslator {
     return ConstantFolder.fold(Calls.castKind(rex.translate(node, List.of()), SqlType.INT8));
   }
 
-  // ---- values and set operations
+  // ---- values
 
   private static Piece values(Values values) {
     List<SqlType> types = types(values);
@@ -646,52 +611,5 @@ public final class RelTranslator {
       rows.add(row);
     }
     return Piece.identity(new PhysicalPlan.Values(columns, rows), Math.max(1, rows.size()));
-  }
-
-  private Piece setOperation(
-      SetOp operation, SortedSet<Integer> needed, List<Expression> conditions) {
-    SetOperation.Kind kind =
-        switch (operation) {
-          case Union _ -> SetOperation.Kind.UNION;
-          case Intersect _ -> SetOperation.Kind.INTERSECT;
-          case Minus _ -> SetOperation.Kind.EXCEPT;
-          default ->
-              throw new SqlException(
-                  SqlState.FEATURE_NOT_SUPPORTED, "set operation " + operation.kind);
-        };
-    // A volatile condition is tested once for each row of the result, not of the inputs.
-    List<Expression> above =
-        operation instanceof Union && operation.all ? List.of() : volatileOf(conditions);
-    if (!above.isEmpty()) {
-      return filtered(setOperation(operation, needed, stableOf(conditions)), above);
-    }
-    boolean narrow = kind == SetOperation.Kind.UNION && operation.all && !needed.isEmpty();
-    List<Integer> carried = narrow ? List.copyOf(needed) : all(operation);
-    List<String> names = Each.map(carried, i -> operation.getRowType().getFieldNames().get(i));
-    List<SqlType> all = types(operation);
-    List<SqlType> types = Each.map(carried, all::get);
-    List<PhysicalPlan> inputs = new ArrayList<>();
-    double rows = 0;
-    for (RelNode input : operation.getInputs()) {
-      Piece piece =
-          translate(input, new TreeSet<>(carried), conditions).exactly(carried, names, types);
-      inputs.add(piece.plan());
-      rows += kind == SetOperation.Kind.EXCEPT && inputs.size() > 1 ? 0 : piece.rows();
-    }
-    PhysicalPlan plan = inputs.getFirst();
-    List<OutputColumn> columns = inputs.getFirst().columns();
-    if (kind == SetOperation.Kind.UNION) {
-      plan = new SetOperation(columns, kind, operation.all, inputs);
-    } else {
-      for (PhysicalPlan other : inputs.subList(1, inputs.size())) {
-        plan = new SetOperation(columns, kind, operation.all, List.of(plan, other));
-      }
-    }
-    int[] positions = new int[all.size()];
-    Arrays.fill(positions, Piece.ABSENT);
-    for (int i = 0; i < carried.size(); i++) {
-      positions[carried.get(i)] = i;
-    }
-    return new Piece(plan, positions, Math.max(1, rows));
   }
 }

@@ -1,7 +1,6 @@
 package io.massifdb.planner.translate;
 
 import io.massifdb.expression.Expression.Column;
-import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
@@ -22,8 +21,8 @@ public final class RowOrders {
           keys.size() <= sort.keys().size() && keys.equals(sort.keys().subList(0, keys.size()));
       case PhysicalPlan.Gather(Sort sort) -> has(sort, keys);
       case Compute compute -> computed(compute, keys);
-      // Left rows without a partner come behind the others of their batch.
-      case MergeJoin join when join.kind() != JoinKind.LEFT ->
+      case PhysicalPlan.Limit limit -> has(limit.input(), keys);
+      case MergeJoin join ->
           keys.stream().allMatch(key -> key.column() < join.left().columns().size())
               && has(join.left(), keys);
       default -> false;

@@ -4,7 +4,9 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.access.IndexOrder;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.Limit;
@@ -19,9 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class SortPlans {
   private SortPlans() {}
 
+  /// @param presorted so many leading keys the input is known to be sorted by
   public static PhysicalPlan create(
       PhysicalPlan input,
       List<SortKey> keys,
+      int presorted,
       @Nullable Expression limit,
       @Nullable Expression offset) {
     PhysicalPlan ordered =
@@ -30,6 +34,9 @@ public final class SortPlans {
             : RowOrders.has(input, keys) ? input : null;
     if (ordered != null || keys.isEmpty()) {
       return limited(ordered == null ? input : ordered, limit, offset);
+    }
+    if (presorted > 0) {
+      return limited(new Sort(input, keys, keys.subList(0, presorted)), limit, offset);
     }
     if (limit != null) {
       return new TopN(input, keys, limit, offset);
@@ -43,18 +50,23 @@ public final class SortPlans {
     if (limit == null && offset == null) {
       return input;
     }
-    if (offset == null && input instanceof IndexScan scan && scan.limit() == null) {
-      return new IndexScan(
-          scan.columns(),
-          scan.tableName(),
-          scan.index(),
-          scan.sources(),
-          scan.spans(),
-          scan.filter(),
-          scan.projections(),
-          limit,
-          scan.reverse(),
-          scan.locking());
+    if (limit != null
+        && input instanceof IndexScan scan
+        && scan.limit() == null
+        && (offset == null || ExpressionTree.areConstants(List.of(limit, offset)))) {
+      IndexScan some =
+          new IndexScan(
+              scan.columns(),
+              scan.tableName(),
+              scan.index(),
+              scan.sources(),
+              scan.spans(),
+              scan.filter(),
+              scan.projections(),
+              FirstRows.withSkipped(limit, offset),
+              scan.reverse(),
+              scan.locking());
+      return offset == null ? some : new Limit(some, limit, offset);
     }
     return new Limit(input, limit, offset);
   }
@@ -67,10 +79,10 @@ public final class SortPlans {
             key -> new SortKey(ordinal(scan, key.column()), key.descending(), key.nullsFirst()));
     IndexOrder order =
         IndexOrder.of(scan.index(), scan.spans(), ofTable, _ -> !scan.index().primary());
-    if (order == IndexOrder.OTHER || scan.limit() != null) {
+    if (order.keys() < keys.size() || scan.limit() != null) {
       return null;
     }
-    boolean reverse = order == IndexOrder.BACKWARD;
+    boolean reverse = order.backward();
     return keys.isEmpty() || reverse == scan.reverse()
         ? scan
         : new IndexScan(

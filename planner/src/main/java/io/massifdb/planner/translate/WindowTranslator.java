@@ -10,6 +10,7 @@ import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
@@ -67,7 +68,9 @@ final class WindowTranslator {
 
   /// The input with the results of the window functions as further logical columns, behind those
   /// that it has; `results` tells which is where.
-  Piece translate(List<? extends RexNode> projections) {
+  ///
+  /// @param presorted the order of the input, by columns that partition every window
+  Piece translate(List<? extends RexNode> projections, List<SortKey> presorted) {
     RexShuttle collector =
         new RexShuttle() {
           @Override
@@ -90,7 +93,13 @@ final class WindowTranslator {
       Frame frame = entry.getKey();
       plan =
           new Window(
-              output, plan, frame.partition(), frame.order(), frame.frame(), entry.getValue());
+              output,
+              plan,
+              frame.partition(),
+              frame.order(),
+              frame.frame(),
+              entry.getValue(),
+              presorted);
     }
     int place = logicalWidth;
     for (Map.Entry<RexOver, Frame> entry : frames.entrySet()) {
@@ -177,19 +186,37 @@ final class WindowTranslator {
     List<Integer> partition = new ArrayList<>();
     window.partitionKeys.forEach(key -> partition.add(column(translate(key))));
     List<SortKey> order = new ArrayList<>();
-    for (RexFieldCollation key : window.orderKeys) {
-      boolean descending = key.getDirection().isDescending();
-      boolean nullsFirst =
-          key.getNullDirection() == NullDirection.UNSPECIFIED
-              ? descending
-              : key.getNullDirection() == NullDirection.FIRST;
-      order.add(new SortKey(column(translate(key.left)), descending, nullsFirst));
+    for (FirstRows.Key key : orderKeys(window, this::translate)) {
+      order.add(new SortKey(column(key.value()), key.descending(), key.nullsFirst()));
     }
     Frame frame = new Frame(partition, order, frame(window, order));
     List<WindowCall> calls = windows.computeIfAbsent(frame, _ -> new ArrayList<>());
     frames.put(over, frame);
     placesInFrame.put(over, calls.size());
     calls.add(call(over));
+  }
+
+  static List<FirstRows.Key> orderKeys(
+      RexWindow window, java.util.function.Function<RexNode, Expression> translation) {
+    List<FirstRows.Key> keys = new ArrayList<>();
+    for (RexFieldCollation key : window.orderKeys) {
+      boolean descending = key.getDirection().isDescending();
+      boolean nullsFirst =
+          key.getNullDirection() == NullDirection.UNSPECIFIED
+              ? descending
+              : key.getNullDirection() == NullDirection.FIRST;
+      keys.add(new FirstRows.Key(translation.apply(key.left), descending, nullsFirst));
+    }
+    return keys;
+  }
+
+  static boolean countsRows(RexWindow window) {
+    return unit(window) == WindowFrame.Unit.ROWS;
+  }
+
+  static boolean isCurrentRow(@Nullable RexWindowBound bound) {
+    RexCall end = end(bound);
+    return bound == null || bound.isCurrentRow() || (end != null && end.getOperands().isEmpty());
   }
 
   private WindowCall call(RexOver over) {
@@ -313,7 +340,7 @@ final class WindowTranslator {
   private WindowFrame.Bound bound(
       @Nullable RexWindowBound bound, WindowFrame.Unit unit, List<SortKey> order) {
     RexCall end = end(bound);
-    if (bound == null || bound.isCurrentRow() || (end != null && end.getOperands().isEmpty())) {
+    if (bound == null || isCurrentRow(bound)) {
       return WindowFrame.Bound.of(WindowFrame.Kind.CURRENT_ROW);
     }
     if (bound.isUnbounded()) {

@@ -62,10 +62,15 @@ public final class DistinctOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
     KeyTable known = seen;
     while (known != null) {
       context.evaluation().checkCancelled();
-      Batch batch = reader == null ? input.next() : reader.next();
+      Batch batch = reader == null ? input.next(wanted) : reader.next();
       if (batch == null) {
         known = nextPartition(known);
       } else {

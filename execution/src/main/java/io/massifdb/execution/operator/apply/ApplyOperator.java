@@ -59,6 +59,11 @@ public final class ApplyOperator implements Operator {
 
   private long pausedRows;
 
+  private @Nullable Run run;
+
+  /// How many rows the right plan is asked for at a time; fixed for a group.
+  private int rightRows = ALL;
+
   /// @param right over `data` and `outer`
   /// @param data from [BatchedReads#over]
   /// @param copies makes further operators of the right plan
@@ -108,9 +113,14 @@ public final class ApplyOperator implements Operator {
   public @Nullable Batch next(int wanted) {
     BatchBuilder builder = new BatchBuilder(types);
     int enough = context.isRowByRow(plan) ? 1 : Math.max(1, wanted);
-    while (!builder.isFull() && builder.size() < enough && hasLeftRow(wanted)) {
+    while (!builder.isFull() && builder.size() < enough && (run != null || hasLeftRow(wanted))) {
       outer.checkCancelled();
+      if (run != null) {
+        advance(run, builder);
+        continue;
+      }
       if (next == groupEnd) {
+        rightRows = wanted;
         beginGroup();
       }
       join(next++, builder);
@@ -123,7 +133,7 @@ public final class ApplyOperator implements Operator {
       Batch batch =
           left.next(
               trials == null || context.isRowByRow(plan.left()) ? 1 : Math.min(groupRows, wanted),
-              ALL);
+              wanted);
       rows = batch == null ? new Batch(0) : batch;
       next = 0;
       groupEnd = 0;
@@ -182,7 +192,9 @@ public final class ApplyOperator implements Operator {
   private boolean collect(Operator copy) {
     try (copy) {
       copy.open();
-      for (Batch found = copy.next(); found != null; found = copy.next()) {
+      for (Batch found = copy.next(rightRowsWanted());
+          found != null;
+          found = copy.next(rightRowsWanted())) {
         if (!known.add(needed(found))) {
           return false;
         }
@@ -214,7 +226,17 @@ public final class ApplyOperator implements Operator {
     int leftRow = rows.row(index);
     Result result = group[index - groupStart];
     result = result == null ? known.find(outer) : result;
-    boolean matched = result == null ? run(leftRow, builder) : repeat(result, leftRow, builder);
+    if (result != null) {
+      finish(leftRow, repeat(result, leftRow, builder), builder);
+      return;
+    }
+    Run started = new Run(leftRow);
+    run = started;
+    right.open();
+    advance(started, builder);
+  }
+
+  private void finish(int leftRow, boolean matched, BatchBuilder builder) {
     if (plan.kind() == JoinKind.LEFT && !matched) {
       builder.append(rows.columns(), leftRow, noRight, -1);
     } else if (!plan.kind().showsRight() && matched == (plan.kind() == JoinKind.SEMI)) {
@@ -229,29 +251,37 @@ public final class ApplyOperator implements Operator {
     return result.start() < result.end();
   }
 
-  /// Appends the joined rows, if the kind shows them; true when there is one.
-  private boolean run(int leftRow, BatchBuilder builder) {
-    int start = known.size();
-    long volatileCalls = outer.volatileCalls();
-    boolean keeps = rows.columnCount() > 0 || rows.size() > 1; // not for the one row of a gate
-    boolean matched = false;
-    try (right) {
-      right.open();
-      for (Batch found = right.next(); found != null; found = right.next()) {
-        matched = true;
-        keeps = keeps && outer.volatileCalls() == volatileCalls && known.add(needed(found));
-        if (!plan.kind().showsRight()) {
-          break;
-        }
+  /// Joins one batch of the right plan. A left row may have more partners than fit into memory.
+  private void advance(Run current, BatchBuilder builder) {
+    Batch found = right.next(rightRowsWanted());
+    current.keeps &= outer.volatileCalls() == current.volatileCalls;
+    if (found != null) {
+      current.matched = true;
+      current.keeps = current.keeps && known.add(needed(found));
+      if (plan.kind().showsRight()) {
         for (int i = 0; i < found.size(); i++) {
-          builder.append(rows.columns(), leftRow, found.columns(), found.row(i));
+          builder.append(rows.columns(), current.leftRow, found.columns(), found.row(i));
         }
+        return;
       }
     }
-    if (keeps && outer.volatileCalls() == volatileCalls) {
-      var _ = known.finish(outer, start);
+    endRun();
+    if (current.keeps) {
+      var _ = known.finish(outer, current.start);
     }
-    return matched;
+    finish(current.leftRow, current.matched, builder);
+  }
+
+  /// Trials and runs must ask alike, so that a run finds the pages that were fetched for it.
+  private int rightRowsWanted() {
+    return plan.kind().showsRight() ? rightRows : 1;
+  }
+
+  private void endRun() {
+    if (run != null) {
+      run = null;
+      right.close();
+    }
   }
 
   private void forget() {
@@ -263,10 +293,27 @@ public final class ApplyOperator implements Operator {
 
   @Override
   public void close() {
+    endRun();
     left.close();
     forget();
     if (reads != null && !(context.data() instanceof BatchedReads)) {
       reads.clear();
+    }
+  }
+
+  /// The right plan while it runs for one left row.
+  private final class Run {
+    final int leftRow;
+    final int start = known.size();
+    final long volatileCalls = outer.volatileCalls();
+
+    /// Whether the result is kept for later rows. The one row of a gate has none.
+    boolean keeps = rows.columnCount() > 0 || rows.size() > 1;
+
+    boolean matched;
+
+    Run(int leftRow) {
+      this.leftRow = leftRow;
     }
   }
 }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What all joins share that hold right rows in memory, all or those that matter to a left batch. A
 /// subclass names the candidates among them for each left row; this class tests the condition on
-/// them, a batch of pairs at a time, and delivers what the kind of join asks for.
+/// them, a batch of pairs at a time, and delivers what the kind of join asks for. INNER, LEFT, SEMI
+/// and ANTI keep the order of the left rows.
 abstract class PairingOperator implements Operator {
   private final JoinKind kind;
   private final int pairsMax;
@@ -96,6 +97,11 @@ abstract class PairingOperator implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
     RowStore rows = right;
     if (rows == null) {
       return null;
@@ -103,7 +109,7 @@ abstract class PairingOperator implements Operator {
     while (true) {
       context.evaluation().checkCancelled();
       if (leftBatch == null) {
-        Batch batch = isWithoutRight(rows) && rightDecides() ? null : left.next();
+        Batch batch = isWithoutRight(rows) && rightDecides() ? null : left.next(wanted);
         if (batch == null) {
           return kind.marksRight()
               ? markedRight(rows)
@@ -148,9 +154,13 @@ abstract class PairingOperator implements Operator {
     int[] lefts = new int[pairsMax];
     int[] rights = new int[pairsMax];
     int count = 0;
-    while (leftIndex < batch.size() && count < pairsMax) {
+    int firstLeft = leftIndex;
+    // A left join leaves room for each row that may turn out to have no partner.
+    int room = 0;
+    while (leftIndex < batch.size() && count + room < pairsMax) {
       int candidate = isDecided(leftIndex) ? -1 : nextCandidate(leftIndex, lastCandidate);
       if (candidate < 0) {
+        room += kind == JoinKind.LEFT && (condition != null || lastCandidate < 0) ? 1 : 0;
         leftIndex++;
         lastCandidate = -1;
       } else if (kind.marksRight() && (condition == null || rightMatched.get(candidate))) {
@@ -165,7 +175,37 @@ abstract class PairingOperator implements Operator {
         }
       }
     }
+    if (kind == JoinKind.LEFT) {
+      return padded(batch, rows, lefts, rights, count, firstLeft);
+    }
     return count == 0 ? null : pairs(batch, rows, lefts, rights, count);
+  }
+
+  /// The pairs that pass, and between them the left rows that have no partner.
+  private @Nullable Batch padded(
+      Batch batch, RowStore rows, int[] lefts, int[] rights, int count, int firstLeft) {
+    Batch passed = count == 0 ? null : pairs(batch, rows, lefts, rights, count);
+    if (leftMatched.nextClearBit(firstLeft) >= leftIndex) {
+      return passed;
+    }
+    int pairs = passed == null ? 0 : passed.size();
+    int[] allLefts = new int[pairs + leftIndex - firstLeft];
+    int[] allRights = new int[allLefts.length];
+    int size = 0;
+    int lonely = leftMatched.nextClearBit(firstLeft);
+    for (int i = 0; i <= pairs; i++) {
+      int pair = passed == null || i == pairs ? -1 : passed.row(i);
+      for (int end = pair < 0 ? leftIndex : lefts[pair]; lonely < end; size++) {
+        allLefts[size] = lonely;
+        allRights[size] = -1;
+        lonely = leftMatched.nextClearBit(lonely + 1);
+      }
+      if (pair >= 0) {
+        allLefts[size] = lefts[pair];
+        allRights[size++] = rights[pair];
+      }
+    }
+    return gathered(batch, rows, allLefts, allRights, size);
   }
 
   private boolean isDecided(int index) {
@@ -176,18 +216,7 @@ abstract class PairingOperator implements Operator {
     if (condition == null && !kind.showsRight()) {
       return null;
     }
-    Vector[] columns = new Vector[pairTypes.size()];
-    for (int c = 0; c < columns.length; c++) {
-      boolean fromLeft = c < leftTypes.size();
-      Vector source = fromLeft ? batch.column(c) : rows.columns()[c - leftTypes.size()];
-      Vector copy = Vector.create(pairTypes.get(c), count);
-      copy.resize(count);
-      for (int i = 0; i < count; i++) {
-        copy.copyFrom(source, fromLeft ? batch.row(lefts[i]) : rights[i], i);
-      }
-      columns[c] = copy;
-    }
-    Batch joined = new Batch(count, columns);
+    Batch joined = gathered(batch, rows, lefts, rights, count);
     if (condition != null) {
       int[] selection = new int[count];
       int passed = condition.filter(joined, selection, context.evaluation());
@@ -203,9 +232,30 @@ abstract class PairingOperator implements Operator {
     return kind.showsRight() && joined.size() > 0 ? joined : null;
   }
 
+  /// A right row below 0 stands for NULLs.
+  private Batch gathered(Batch batch, RowStore rows, int[] lefts, int[] rights, int count) {
+    Vector[] columns = new Vector[pairTypes.size()];
+    for (int c = 0; c < columns.length; c++) {
+      boolean fromLeft = c < leftTypes.size();
+      Vector source = fromLeft ? batch.column(c) : rows.columns()[c - leftTypes.size()];
+      Vector copy = Vector.create(pairTypes.get(c), count);
+      copy.resize(count);
+      for (int i = 0; i < count; i++) {
+        int row = fromLeft ? batch.row(lefts[i]) : rights[i];
+        if (row < 0) {
+          copy.setNull(i);
+        } else {
+          copy.copyFrom(source, row, i);
+        }
+      }
+      columns[c] = copy;
+    }
+    return new Batch(count, columns);
+  }
+
   private @Nullable Batch rest(Batch batch) {
     return switch (kind) {
-      case INNER, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> null;
+      case INNER, LEFT, RIGHT, RIGHT_SEMI, RIGHT_ANTI -> null;
       case SEMI, ANTI -> {
         int[] selection = new int[batch.size()];
         int count = 0;
@@ -218,7 +268,7 @@ abstract class PairingOperator implements Operator {
         }
         yield count == 0 ? null : batch.select(selection, count);
       }
-      case LEFT, FULL -> {
+      case FULL -> {
         BatchBuilder builder = new BatchBuilder(pairTypes);
         Vector[] none = Batch.vectors(rightTypes, 0);
         for (int i = leftMatched.nextClearBit(0);

@@ -42,7 +42,8 @@ public final class WindowOperator implements Operator {
 
   @Override
   public void open() {
-    List<SortKey> keys = new ArrayList<>(partitionKeys());
+    List<SortKey> keys = new ArrayList<>(plan.presorted());
+    keys.addAll(partitionKeys());
     keys.addAll(plan.order());
     ExternalSort sorting =
         new ExternalSort(plan.input().types(), new RowOrder(List.copyOf(keys)), context);

@@ -1,0 +1,44 @@
+package io.massifdb.execution.operator;
+
+import com.google.common.collect.Lists;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/// Gives the operators of the partitions that the values of a run leave, in the plan's order.
+public final class ChosenPartitions implements Supplier<List<Operator>> {
+  private final PhysicalPlan.Append plan;
+  private final Function<PhysicalPlan, Operator> operators;
+  private final EvaluationContext context;
+
+  /// Made when they are first read: of hundreds of partitions a run may need one.
+  private final Map<Integer, Operator> inputs = new HashMap<>();
+
+  public ChosenPartitions(
+      PhysicalPlan.Append plan,
+      Function<PhysicalPlan, Operator> operators,
+      EvaluationContext context) {
+    this.plan = plan;
+    this.operators = operators;
+    this.context = context;
+  }
+
+  @Override
+  public List<Operator> get() {
+    List<Integer> chosen = new ArrayList<>();
+    plan.choice()
+        .addTo(
+            chosen,
+            it -> new Expression.Constant(Evaluator.evaluateConstant(it, context), it.type()));
+    return Lists.transform(
+        plan.reverse() ? chosen.reversed() : chosen,
+        number -> inputs.computeIfAbsent(number, it -> operators.apply(plan.inputs().get(it))));
+  }
+}

@@ -1,0 +1,38 @@
+package io.massifdb.planner.cost;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.translate.ConstantFolder;
+import java.util.List;
+
+/// Estimates the rows of a function in FROM.
+final class FunctionRowCounts {
+  private static final double UNKNOWN = 1000;
+
+  /// Of an array that is known only when the plan runs.
+  private static final double ELEMENTS = 10;
+
+  private FunctionRowCounts() {}
+
+  static double of(PhysicalPlan.FunctionScan scan) {
+    List<Expression> arguments = Each.map(scan.arguments(), ConstantFolder::fold);
+    double rows =
+        switch (scan.function().name()) {
+          case "unnest" ->
+              arguments.getFirst() instanceof Constant(ArrayValue array, _)
+                  ? array.size()
+                  : ELEMENTS;
+          case "generate_series" ->
+              arguments.size() == 2
+                      && arguments.get(0) instanceof Constant(Long first, _)
+                      && arguments.get(1) instanceof Constant(Long last, _)
+                  ? (double) last - first + 1
+                  : UNKNOWN;
+          default -> UNKNOWN;
+        };
+    return Math.max(1, rows);
+  }
+}

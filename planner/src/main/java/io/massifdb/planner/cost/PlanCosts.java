@@ -1,0 +1,170 @@
+package io.massifdb.planner.cost;
+
+import io.massifdb.expression.collect.Each;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
+import io.massifdb.planner.plan.PhysicalPlan.Apply;
+import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
+import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
+import io.massifdb.planner.plan.PhysicalPlan.Limit;
+import io.massifdb.planner.plan.PhysicalPlan.LookupJoin;
+import io.massifdb.planner.plan.PhysicalPlan.MergeJoin;
+import io.massifdb.planner.plan.PhysicalPlan.NestedLoopJoin;
+import io.massifdb.planner.plan.PhysicalPlan.PointGet;
+import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
+import io.massifdb.planner.plan.PhysicalPlan.Sort;
+import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
+import io.massifdb.planner.plan.PhysicalPlan.TopN;
+import io.massifdb.planner.plan.PhysicalPlan.Window;
+import io.massifdb.planner.plan.SortKey;
+import java.util.IdentityHashMap;
+import java.util.List;
+
+/// Estimates the start-up and the total [Cost] of physical plans. For one statement.
+public final class PlanCosts {
+  /// The wanted rows may come later than their share of all rows suggests.
+  public static final double CAUTION = 2;
+
+  /// The cost of a read before it meets its first entry.
+  public static final double READ = JoinCosts.REQUEST + JoinCosts.SEEK;
+
+  /// One comparison of two rows; a sort makes log2(n) of them for each row.
+  private static final double COMPARISON = 0.25;
+
+  private final CardinalityEstimator estimator;
+  private final IdentityHashMap<PhysicalPlan, Cost> known = new IdentityHashMap<>(4);
+
+  public PlanCosts(CardinalityEstimator estimator) {
+    this.estimator = estimator;
+  }
+
+  public Cost of(PhysicalPlan plan) {
+    Cost cost = known.get(plan);
+    if (cost == null) {
+      cost = compute(plan);
+      known.put(plan, cost);
+    }
+    return cost;
+  }
+
+  public double total(PhysicalPlan plan) {
+    return of(plan).total();
+  }
+
+  private Cost compute(PhysicalPlan plan) {
+    return switch (plan) {
+      case IndexScan scan -> scan(scan);
+      case PointGet get -> Cost.blocking(JoinCosts.REQUEST + rows(get) * JoinCosts.SEEK);
+      case PhysicalPlan.InvertedScan scan -> Cost.blocking(2 * READ + scan.rows() * JoinCosts.SEEK);
+      case SystemTableScan scan -> Cost.blocking(scan.access().cost());
+      case PhysicalPlan.Leaf leaf -> new Cost(0, rows(leaf) * JoinCosts.OUTPUT);
+      case LookupJoin join -> lookups(join, JoinCosts.SEEK + estimator.entriesPerKey(join));
+      case KeyLookup lookup -> lookups(lookup, JoinCosts.SEEK);
+      case PhysicalPlan.LockRows lock -> lookups(lock, JoinCosts.SEEK);
+      case HashJoin join ->
+          builtOnRight(join, JoinCosts.hash(rows(join.left()), rows(join.right()), rows(join)));
+      case NestedLoopJoin join ->
+          builtOnRight(join, rows(join.left()) * rows(join.right()) * JoinCosts.PROBE);
+      case MergeJoin join ->
+          sideBySide(join).plus(0, JoinCosts.merge(rows(join.left()), rows(join.right())));
+      case Apply apply -> apply(apply);
+      case Limit limit -> limit(limit);
+      case TopN top -> Cost.blocking(total(top.input()) + rows(top.input()) * JoinCosts.BUILD);
+      case Sort sort -> grouped(sort, sorting(sort));
+      case Window window -> grouped(window, sorting(window) + JoinCosts.BUILD);
+      case Aggregate aggregate -> grouped(aggregate, JoinCosts.BUILD);
+      case PhysicalPlan.Append append when append.single() ->
+          share(sideBySide(append), 1.0 / Math.max(1, append.inputs().size()));
+      case PhysicalPlan.Append append -> appended(append, append.mergeKeys());
+      case SetOperation union when union.kind() == SetOperation.Kind.UNION ->
+          appended(union, union.mergeKeys()).plus(0, union.all() ? 0 : rows(union));
+      case SetOperation operation -> Cost.blocking(sideBySide(operation).total() + rows(operation));
+      default -> sideBySide(plan);
+    };
+  }
+
+  private double rows(PhysicalPlan plan) {
+    return estimator.rows(plan);
+  }
+
+  private Cost scan(IndexScan scan) {
+    double entries = estimator.spanRows(scan.index(), scan.spans());
+    double before = entries * estimator.passedOver(scan, scan);
+    double startup = READ * estimator.requests(scan.index(), scan.spans()) + before;
+    Cost all =
+        new Cost(
+            startup,
+            startup + entries - before + JoinCosts.conflicts(scan.index(), scan.spans(), entries));
+    return scan.limit() == null
+        ? all
+        : Cost.blocking(all.until(CAUTION * rows(scan) / estimator.rowsWithoutLimit(scan)));
+  }
+
+  private Cost lookups(PhysicalPlan.Unary join, double each) {
+    Cost cost = of(join.input()).plus(JoinCosts.REQUEST + each, (rows(join.input()) - 1) * each);
+    return join instanceof LookupJoin lookup && lookup.input() instanceof IndexScan leading
+        ? new Cost(cost.until(estimator.passedOver(leading, lookup.entries())), cost.total())
+        : cost;
+  }
+
+  private Cost builtOnRight(PhysicalPlan.Binary join, double pairing) {
+    double build = Math.min(pairing, rows(join.right()) * JoinCosts.BUILD);
+    Cost cost = of(join.left()).plus(total(join.right()) + build, pairing - build);
+    return join instanceof HashJoin hash && hash.kind().marksRight()
+        ? Cost.blocking(cost.total())
+        : cost;
+  }
+
+  private Cost apply(Apply apply) {
+    Cost right = of(apply.right());
+    double run =
+        apply.kind().showsRight() ? right.total() : right.until(CAUTION / rows(apply.right()));
+    return of(apply.left()).plus(right.startup(), rows(apply.left()) * run - right.startup());
+  }
+
+  private Cost limit(Limit limit) {
+    Cost input = of(limit.input());
+    double all = rows(limit.input());
+    double skipped = limit.offset() == null ? 0 : CardinalityEstimator.limited(all, limit.offset());
+    return new Cost(
+        input.until(skipped / all), input.until(CAUTION * (skipped + rows(limit)) / all));
+  }
+
+  /// The cost of sorting for each row.
+  private double sorting(PhysicalPlan.Incremental node) {
+    return COMPARISON * Math.log(2 + rows(node.input()) / groups(node)) / Math.log(2);
+  }
+
+  /// The first row comes when the first presorted group has been read.
+  private Cost grouped(PhysicalPlan.Incremental node, double each) {
+    Cost cost = of(node.input()).plus(0, rows(node.input()) * each);
+    return new Cost(cost.until(1 / groups(node)), cost.total());
+  }
+
+  private double groups(PhysicalPlan.Incremental node) {
+    return estimator.groups(
+        node.input(), Each.map(node.presorted(), SortKey::column), rows(node.input()));
+  }
+
+  private Cost appended(PhysicalPlan plan, List<SortKey> mergeKeys) {
+    Cost all = sideBySide(plan);
+    return mergeKeys.isEmpty()
+        ? new Cost(all.startup() / Math.max(1, plan.children().size()), all.total())
+        : all.plus(0, rows(plan) * JoinCosts.PROBE);
+  }
+
+  private Cost sideBySide(PhysicalPlan plan) {
+    double startup = 0;
+    double total = 0;
+    for (PhysicalPlan input : plan.children()) {
+      startup += of(input).startup();
+      total += total(input);
+    }
+    return new Cost(startup, total);
+  }
+
+  private static Cost share(Cost cost, double share) {
+    return new Cost(cost.startup() * share, cost.total() * share);
+  }
+}
