@@ -29,9 +29,9 @@ import org.apache.calcite.plan.RelOptCluster;
 ///
 /// Rules rewrite the algebra ([Phases]); then one walk over the tree builds the plan
 /// ([RelTranslator]): it pushes conditions and needed columns down, orders joins ([JoinOrder]),
-/// chooses indexes ([AccessPaths]) and join algorithms (`JoinBuilder`). No search with a cost-based
-/// planner takes place, which keeps planning near a millisecond and even joins of sixty tables
-/// cheap.
+/// chooses indexes ([AccessPaths]) and join algorithms (`JoinBuilder`). It compares a few
+/// alternatives at each node and searches no further, which keeps planning near a millisecond and
+/// even joins of sixty tables cheap.
 public final class Planner {
   private final PlannerSettings settings;
   private final RelOptCluster cluster;

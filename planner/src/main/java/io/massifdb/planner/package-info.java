@@ -21,8 +21,8 @@
 /// | guards | drops the results of EXISTS; runs sub-queries that may fail or are volatile only where PostgreSQL does |
 /// | semi joins | makes joins of IN, NOT IN and EXISTS in WHERE |
 /// | sub-queries | makes joins or correlations of all others, by Calcite's `SubQueryRemoveRule` |
-/// | decorrelation | makes joins of correlations; the rest runs for each outer row |
-/// | simplification | makes anti joins of outer joins, drops unused joins, merges projections, pushes limits into UNION ALL |
+/// | decorrelation | makes joins of correlations, those with a limit if that is cheaper; the rest runs for each outer row |
+/// | simplification | makes anti joins of outer joins, merges projections |
 ///
 /// After the first phase, `locking` lifts row locks above joins and sub-queries.
 ///
@@ -31,12 +31,11 @@
 ///
 /// ## Physical planning
 ///
-/// `translate` walks the result once. It pushes conditions, needed columns and limits down, which
-/// is predicate pushdown and column pruning, and folds constants with the executor's own kernels.
-/// It asks `join` for the order and algorithm of joins and `access` for the index of each read;
-/// both estimate physical plans with `cost`. `dml` adds the writes, and `distribute` moves work to
-/// the nodes of the ranges. `effects` finds the nodes of the finished plan that must work row by
-/// row.
+/// `translate` walks the result once. It pushes conditions, needed columns, orders and row goals
+/// down (ADR 0107), and folds constants with the executor's own kernels. It asks `join` for the
+/// order and algorithm of joins and `access` for the index of each read; both estimate physical
+/// plans with `cost`. `dml` adds the writes, and `distribute` moves work to the nodes of the
+/// ranges. `effects` finds the nodes of the finished plan that must work row by row.
 ///
 /// ## What every rewrite must keep
 ///

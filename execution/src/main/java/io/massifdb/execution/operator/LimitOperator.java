@@ -36,7 +36,9 @@ public final class LimitOperator implements Operator {
             plan.limit(), SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE, "LIMIT", context);
     toDeliver = limit < 0 ? Long.MAX_VALUE : limit;
     last = null;
-    input.open();
+    if (toDeliver > 0) {
+      input.open();
+    }
   }
 
   @Override

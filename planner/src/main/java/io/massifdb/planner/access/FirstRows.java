@@ -72,6 +72,11 @@ public record FirstRows(
     return orderedBy(Each.map(keys, key -> key.with(change.apply(key.value()))));
   }
 
+  /// Without the keys that are constants, such as the label of a branch of a union.
+  public FirstRows withoutConstants() {
+    return orderedBy(Each.filter(keys, key -> !(key.value() instanceof Constant)));
+  }
+
   /// Over renumbered columns.
   public FirstRows over(IntUnaryOperator columns) {
     return map(value -> ExpressionTree.mapColumns(value, columns));

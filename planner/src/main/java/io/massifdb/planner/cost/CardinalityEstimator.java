@@ -38,7 +38,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -89,8 +88,13 @@ public final class CardinalityEstimator {
       case PhysicalPlan.WithCtes with -> rows(with.body());
       case PhysicalPlan.FunctionScan scan -> FunctionRowCounts.of(scan);
       case Values values -> values.rows().size();
+      // The input has tested most of the conditions that a locked row is tested for again.
       case KeyLookup lookup ->
-          Math.max(1, rows(lookup.input()) * share(lookup.condition(), lookupColumns(lookup)));
+          Math.clamp(
+              spanRows(lookup.index(), SpanTemplate.ALL)
+                  * share(lookup.condition(), lookupColumns(lookup)),
+              1,
+              Math.max(1, rows(lookup.input())));
       case LookupJoin lookup -> lookupRows(lookup);
       case HashJoin join -> joinRows(join);
       case MergeJoin join -> joinRows(join);
@@ -327,15 +331,9 @@ public final class CardinalityEstimator {
     if (columns.isEmpty()) {
       return 1;
     }
-    double groups = 1;
-    for (int column : columns) {
-      OptionalDouble distinct = origins.distinct(input, column);
-      if (distinct.isEmpty()) {
-        return Math.max(1, Math.min(rows, Math.max(rows * 0.1, groups)));
-      }
-      ColumnStatistics known = origins.column(input, column);
-      groups *=
-          Math.max(1, distinct.getAsDouble() + (known != null && known.nullFraction() > 0 ? 1 : 0));
+    double groups = origins.combinations(input, columns);
+    if (Each.any(columns, column -> origins.distinct(input, column).isEmpty())) {
+      groups = Math.max(groups, rows * 0.1);
     }
     return Math.clamp(groups, 1, Math.max(1, rows));
   }
@@ -397,8 +395,13 @@ public final class CardinalityEstimator {
     int width = lookup.input().columns().size();
     IndexLayout index = lookup.entries().index();
     double equal = together(shares);
-    if (index.unique() && shares.size() == index.keyColumns().size() && shares.size() > 1) {
-      // The columns of a key are not independent: each key that is looked up finds about one entry.
+    boolean fetches =
+        lookup.input() instanceof IndexScan scan && scan.index().tableId() == index.tableId();
+    if (index.unique()
+        && shares.size() == index.keyColumns().size()
+        && (fetches || shares.size() > 1)) {
+      // Each key finds about one entry of the whole index, of which the filter then keeps its
+      // share.
       equal = 1 / spanRows(index, SpanTemplate.ALL);
     }
     double share =

@@ -25,7 +25,9 @@ import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.statistics.ColumnStatistics;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Follows an output column of a plan down to the column of a table that it shows unchanged, for
@@ -37,8 +39,14 @@ final class ColumnOrigins {
     this.statistics = statistics;
   }
 
-  /// A column of a table of so many rows.
-  private record Origin(ColumnStatistics values, double rows) {}
+  /// A column of a table of so many rows, or a constant, which has no statistics.
+  private record Origin(@Nullable ColumnStatistics values, long tableId, double rows) {
+    static final Origin CONSTANT = new Origin(null, 0, 1);
+
+    double distinct() {
+      return values == null ? 1 : values.distinct();
+    }
+  }
 
   /// Null when the column is computed, comes from several tables, or nothing is known.
   @Nullable ColumnStatistics column(PhysicalPlan plan, int column) {
@@ -53,13 +61,32 @@ final class ColumnOrigins {
     if (origins.isEmpty()) {
       return OptionalDouble.empty();
     }
-    boolean unique = Each.all(origins, it -> it.values().distinct() >= it.rows() / 2);
+    boolean unique = Each.all(origins, it -> it.distinct() >= it.rows() / 2);
     double distinct = 0;
     for (Origin origin : origins) {
-      double own = origin.values().distinct();
+      double own = origin.distinct();
       distinct = unique ? distinct + own : Math.max(distinct, own);
     }
     return OptionalDouble.of(distinct);
+  }
+
+  /// How many combinations of values the columns can have, NULL being a value. Those of one table
+  /// have no more than it has rows. Columns of which nothing is known are left out.
+  double combinations(PhysicalPlan plan, List<Integer> columns) {
+    Map<Long, Double> ofTables = new TreeMap<>();
+    double combinations = 1;
+    for (int column : columns) {
+      List<Origin> origins = origins(plan, column);
+      ColumnStatistics values = origins.size() == 1 ? origins.getFirst().values() : null;
+      if (values == null) {
+        combinations *= Math.max(1, distinct(plan, column).orElse(1));
+        continue;
+      }
+      Origin origin = origins.getFirst();
+      double own = Math.max(1, values.distinct() + (values.nullFraction() > 0 ? 1 : 0));
+      ofTables.merge(origin.tableId(), own, (a, b) -> Math.min(a * b, Math.max(1, origin.rows())));
+    }
+    return ofTables.values().stream().reduce(combinations, (a, b) -> a * b);
   }
 
   /// One for each input of a union; empty when the column is computed, or nothing is known.
@@ -87,7 +114,7 @@ final class ColumnOrigins {
         }
         yield projections.get(column) instanceof Column same
             ? origins(compute.input(), same.index())
-            : List.of();
+            : ofComputed(projections.get(column));
       }
       case Aggregate aggregate ->
           column < aggregate.groups().size()
@@ -127,7 +154,11 @@ final class ColumnOrigins {
     }
     return projections.get(column) instanceof Column same
         ? origin(index, sources.get(same.index()))
-        : List.of();
+        : ofComputed(projections.get(column));
+  }
+
+  private static List<Origin> ofComputed(Expression value) {
+    return value instanceof Expression.Constant ? List.of(Origin.CONSTANT) : List.of();
   }
 
   private List<Origin> ofAllInputs(PhysicalPlan plan, int column) {
@@ -146,7 +177,7 @@ final class ColumnOrigins {
     ColumnStatistics values = source(index, source);
     return values == null
         ? List.of()
-        : List.of(new Origin(values, statistics.rowCount(index.tableId())));
+        : List.of(new Origin(values, index.tableId(), statistics.rowCount(index.tableId())));
   }
 
   /// Of a column that an entry of an index holds.

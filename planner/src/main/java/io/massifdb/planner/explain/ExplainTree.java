@@ -221,7 +221,12 @@ final class ExplainTree {
         add(found, "Join Filter", lookup.condition(), names(lookup.input(), entries));
       }
       case Compute compute -> add(found, "Filter", compute.filter(), names(compute.input()));
-      case Aggregate aggregate -> addGroups(found, aggregate.groups(), names(aggregate.input()));
+      case Aggregate aggregate -> {
+        addGroups(found, aggregate.groups(), names(aggregate.input()));
+        if (aggregate.groupSets().size() > 1) {
+          found.add(new Property("Grouping Sets", groupingSets(aggregate)));
+        }
+      }
       case PartialAggregate partial ->
           addGroups(found, partial.aggregation().groups(), names(partial.input()));
       case PhysicalPlan.Shuffle shuffle ->
@@ -292,6 +297,13 @@ final class ExplainTree {
     if (!keys.isEmpty()) {
       found.add(new Property("Sort Key", keys(keys, names(plan))));
     }
+  }
+
+  private static String groupingSets(Aggregate aggregate) {
+    List<String> names = Each.map(aggregate.groups(), names(aggregate.input())::get);
+    return aggregate.groupSets().stream()
+        .map(set -> "(" + String.join(", ", Each.map(set, names::get)) + ")")
+        .collect(Collectors.joining(", "));
   }
 
   private static void addGroups(List<Property> found, List<Integer> groups, List<String> names) {

@@ -416,7 +416,7 @@ public final class RelTranslator {
                 project.getInput(),
                 inputNeeded,
                 pushed,
-                first.map(key -> inlined(key, projections)));
+                first.map(key -> inlined(key, projections)).withoutConstants());
     return filtered(computed(project, carried, projections, input), kept);
   }
 
