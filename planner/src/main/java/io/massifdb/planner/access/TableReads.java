@@ -143,7 +143,7 @@ public final class TableReads {
     for (int ordinal : read.output()) {
       projections.add(new Column(lookup.place(ordinal), table.columns().get(ordinal).type()));
     }
-    return new Compute(outputs(table, read.output()), lookup.build(null), null, projections);
+    return new Compute(outputs(table, read.output()), lookup.build(null, 1), null, projections);
   }
 
   /// A row may have changed between its entry and its lock: everything is tested again.

@@ -212,11 +212,6 @@ public final class CardinalityEstimator {
     return leading == null ? 1 : leading.distinct() + 1;
   }
 
-  /// The entries that a lookup reads for one input row.
-  double entriesPerKey(LookupJoin lookup) {
-    return entriesPerKey(lookup.entries().index(), lookup.keys().size());
-  }
-
   /// The entries that have some given values in so many first key columns.
   public double entriesPerKey(IndexLayout index, int keys) {
     List<ColumnSpan> unknownValues =

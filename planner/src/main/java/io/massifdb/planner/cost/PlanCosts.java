@@ -59,7 +59,7 @@ public final class PlanCosts {
       case PhysicalPlan.InvertedScan scan -> Cost.blocking(2 * READ + scan.rows() * JoinCosts.SEEK);
       case SystemTableScan scan -> Cost.blocking(scan.access().cost());
       case PhysicalPlan.Leaf leaf -> new Cost(0, rows(leaf) * JoinCosts.OUTPUT);
-      case LookupJoin join -> lookups(join, JoinCosts.SEEK + estimator.entriesPerKey(join));
+      case LookupJoin join -> lookups(join, JoinCosts.SEEK + join.partners());
       case KeyLookup lookup -> lookups(lookup, JoinCosts.SEEK);
       case PhysicalPlan.LockRows lock -> lookups(lock, JoinCosts.SEEK);
       case HashJoin join ->

@@ -1,20 +1,15 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
-import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.FirstRows;
-import io.massifdb.planner.access.HashShards;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.cost.PlanCosts;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
@@ -27,7 +22,6 @@ import io.massifdb.planner.translate.RowOrders;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -430,7 +424,8 @@ final class JoinBuilder {
       return null;
     }
     LookupPaths.Path path =
-        paths.cheapest(target, ordinal -> keyEquality(target, ordinal, equalities) != null);
+        paths.cheapest(
+            target, ordinal -> LookupJoins.keyEquality(target, ordinal, equalities) != null);
     if (path == null) {
       return null;
     }
@@ -438,132 +433,12 @@ final class JoinBuilder {
     if (!always && !isWorthwhile(left, right, rows, path)) {
       return null;
     }
-    List<Expression> keys = new ArrayList<>();
-    List<Expression> open = new ArrayList<>(conditions.rest());
-    List<Equality> used = new ArrayList<>();
-    HashShards shards = HashShards.of(path.index(), target.read().generated());
-    for (int ordinal : path.index().keyOrdinals().subList(0, path.keys())) {
-      if (shards != null && shards.column() == ordinal) {
-        keys.add(shard(shards, left, target, equalities));
-        continue;
-      }
-      Equality found = keyEquality(target, ordinal, equalities);
-      if (found == null) {
-        keys.add(Objects.requireNonNull(LookupPaths.fixed(target, ordinal), "a key has no value"));
-        continue;
-      }
-      used.add(found);
-      keys.add(left.map(found.left()));
-    }
-    for (Equality equality : equalities) {
-      if (!used.contains(equality)) {
-        open.add(equality.conjunct());
-      }
-    }
-    Piece found =
-        path.covering()
-            ? entries(kind, left, target, path.index(), keys, open)
-            : rows(kind, left, target, path.index(), keys, open, mayRepeat);
-    if (found == null) {
-      return null;
-    }
-    return new Piece(found.plan(), found.positions(), rows);
-  }
-
-  private static Expression shard(
-      HashShards shards, Piece left, LookupTarget target, List<Equality> equalities) {
-    Expression shard =
-        shards.of(ordinal -> {
-          Equality found = keyEquality(target, ordinal, equalities);
-          return found == null ? null : left.map(found.left());
-        });
-    if (shard == null) {
-      throw new AssertionError("no value for the shard of " + target.read().table().name());
-    }
-    return shard;
+    return LookupJoins.of(kind, left, target, path, conditions, mayRepeat, rows);
   }
 
   private boolean isWorthwhile(Piece left, Piece right, double rows, LookupPaths.Path path) {
     double lookups = JoinCosts.REQUEST + left.rows() * path.cost();
     return !settings.allows(Technique.HASH_JOIN)
         || lookups < JoinCosts.scan(right) + JoinCosts.hash(left.rows(), right.rows(), rows);
-  }
-
-  /// All that is wanted is in the entries of the index.
-  private static Piece entries(
-      JoinKind kind,
-      Piece left,
-      LookupTarget target,
-      IndexLayout index,
-      List<Expression> keys,
-      List<Expression> open) {
-    LookupBuilder lookup = new LookupBuilder(left.plan(), kind, index, keys, target.read());
-    return joined(kind, left, target, lookup, open);
-  }
-
-  /// From the entries of a secondary index to the rows of the table. An outer row whose entries are
-  /// there while their rows fail a condition would be lost or come twice: then null.
-  private static @Nullable Piece rows(
-      JoinKind kind,
-      Piece left,
-      LookupTarget target,
-      IndexLayout index,
-      List<Expression> keys,
-      List<Expression> open,
-      boolean mayRepeat) {
-    AccessPaths.Read read = target.read();
-    TableLayout table = read.table();
-    List<Expression> early = new ArrayList<>();
-    List<Expression> late = new ArrayList<>();
-    for (Expression conjunct : read.conjuncts()) {
-      (AccessPaths.covers(table, index, conjunct) ? early : late).add(conjunct);
-    }
-    boolean possible =
-        kind == JoinKind.INNER
-            || (kind == JoinKind.LEFT && (mayRepeat || (late.isEmpty() && open.isEmpty())));
-    if (!possible) {
-      return null;
-    }
-    LookupBuilder entries =
-        new LookupBuilder(
-            left.plan(),
-            kind,
-            index,
-            keys,
-            new AccessPaths.Read(
-                table, table.primary().keyOrdinals(), early, Locking.NONE, read.generated()));
-    LookupBuilder rows =
-        new LookupBuilder(
-            entries.build(null),
-            kind,
-            table.primary(),
-            entries.rowKeys(),
-            new AccessPaths.Read(table, read.output(), late, Locking.NONE, read.generated()));
-    return joined(kind, left, target, rows, open);
-  }
-
-  private static Piece joined(
-      JoinKind kind,
-      Piece left,
-      LookupTarget target,
-      LookupBuilder lookup,
-      List<Expression> conditions) {
-    int[] positions = Arrays.copyOf(left.positions(), left.positions().length);
-    target.ordinals().forEach((column, ordinal) -> positions[column] = lookup.place(ordinal));
-    Piece pairs = new Piece(left.plan(), positions, 0);
-    PhysicalPlan plan = lookup.build(ExpressionTree.and(pairs.map(conditions)));
-    return new Piece(plan, kind.showsRight() ? positions : left.positions(), 0);
-  }
-
-  /// The equality that gives this key column.
-  private static @Nullable Equality keyEquality(
-      LookupTarget target, int ordinal, List<Equality> equalities) {
-    for (Equality equality : equalities) {
-      if (!equality.nullEqual()
-          && LookupPaths.isKey(equality.right(), equality.left().type(), target, ordinal)) {
-        return equality;
-      }
-    }
-    return null;
   }
 }

@@ -66,7 +66,8 @@ public final class LookupBuilder {
   }
 
   /// @param condition over the pairs; null = none
-  public PhysicalPlan build(@Nullable Expression condition) {
+  /// @param partners the estimated entries of one key
+  public PhysicalPlan build(@Nullable Expression condition, double partners) {
     List<Expression> conditions = new ArrayList<>(ExpressionTree.conjuncts(condition));
     late.forEach(conjunct -> conditions.add(ExpressionTree.mapColumns(conjunct, this::place)));
     List<OutputColumn> columns = new ArrayList<>(input.columns());
@@ -76,7 +77,7 @@ public final class LookupBuilder {
     List<Integer> found =
         index.keyOrdinals().subList(0, keys.size()).stream().map(delivered::indexOf).toList();
     return new LookupJoin(
-        columns, input, kind, entries, keys, found, ExpressionTree.and(conditions));
+        columns, input, kind, entries, keys, found, ExpressionTree.and(conditions), partners);
   }
 
   /// The keys of the table's rows, from where they stand in the pairs of this lookup.

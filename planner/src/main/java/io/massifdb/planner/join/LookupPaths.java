@@ -23,8 +23,13 @@ public final class LookupPaths {
   /// @param keys how many of the first key columns have a value
   /// @param covering whether the entries hold all that is wanted; else the table's row is fetched
   ///   for each
-  /// @param cost of the partners of one row
-  record Path(IndexLayout index, int keys, boolean covering, double cost) {}
+  /// @param entries those that one row finds
+  record Path(IndexLayout index, int keys, boolean covering, double entries) {
+    /// The cost of the partners of one row.
+    double cost() {
+      return JoinCosts.SEEK + entries * (covering ? 1 : 1 + JoinCosts.SEEK);
+    }
+  }
 
   private final CardinalityEstimator estimator;
   private final boolean secondaries;
@@ -140,8 +145,7 @@ public final class LookupPaths {
     }
     double entries = estimator.entriesPerKey(index, keys);
     boolean covering = index.primary() || isCovering(target, index);
-    double cost = JoinCosts.SEEK + entries * (covering ? 1 : 1 + JoinCosts.SEEK);
-    return new Path(index, keys, covering, cost);
+    return new Path(index, keys, covering, entries);
   }
 
   private static boolean isCovering(LookupTarget target, IndexLayout index) {

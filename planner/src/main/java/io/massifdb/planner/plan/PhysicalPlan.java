@@ -443,6 +443,7 @@ public sealed interface PhysicalPlan {
   /// @param keys over the input, for the first key columns of the index and of their types
   /// @param places for each key the place of its column in `entries`
   /// @param condition over the columns of input and entries; null = none
+  /// @param partners the estimated entries of one key, at least 1
   record LookupJoin(
       List<OutputColumn> columns,
       PhysicalPlan input,
@@ -450,7 +451,8 @@ public sealed interface PhysicalPlan {
       IndexScan entries,
       List<Expression> keys,
       List<Integer> places,
-      @Nullable Expression condition)
+      @Nullable Expression condition,
+      double partners)
       implements Unary {
     public LookupJoin {
       columns = List.copyOf(columns);

@@ -126,6 +126,7 @@ public final class LookupJoinOperator implements Operator {
 
   @Override
   public @Nullable Batch next(int wanted) {
+    int inputRows = inputRowsFor(wanted);
     while (true) {
       Batch joined = joining ? join().next() : null;
       if (joined != null) {
@@ -135,7 +136,7 @@ public final class LookupJoinOperator implements Operator {
       Batch rows =
           halves.isEmpty()
               ? groups.next(
-                  context.isRowByRow(plan.input()) ? 1 : Math.min(groupRows, wanted), wanted)
+                  context.isRowByRow(plan.input()) ? 1 : Math.min(groupRows, inputRows), inputRows)
               : halves.removeFirst();
       if (rows == null) {
         return null;
@@ -164,6 +165,13 @@ public final class LookupJoinOperator implements Operator {
       joining = true;
       join().openWith(found);
     }
+  }
+
+  /// Twice the input rows whose partners should be enough, so that one round mostly does.
+  private int inputRowsFor(int wanted) {
+    return wanted == ALL || !plan.kind().showsRight()
+        ? wanted
+        : (int) Math.min(wanted, 2 * Math.ceil(wanted / plan.partners()));
   }
 
   private HashJoinOperator join() {
