@@ -81,22 +81,29 @@ final class Compiler {
 
   private CompiledExpression compileCall(Call call) {
     CompiledExpression[] arguments = all(call.arguments());
-    if (arguments.length == 2) {
-      CompiledExpression kernel =
-          ComparisonKernel.find(call.function(), arguments[0], arguments[1]);
-      if (kernel == null) {
-        kernel = ArithmeticKernel.find(call, arguments[0], arguments[1]);
-      }
-      if (kernel == null) {
-        kernel = LikeKernel.find(call, arguments[0]);
-      }
-      if (kernel != null) {
-        return kernel;
-      }
+    CompiledExpression kernel =
+        switch (arguments.length) {
+          case 1 -> LetterCaseKernel.find(call, arguments[0]);
+          case 2 -> binaryKernel(call, arguments[0], arguments[1]);
+          case 3 -> SubstringKernel.find(call, arguments[0]);
+          default -> null;
+        };
+    if (kernel == null && arguments.length >= 2) {
+      kernel = JsonbPartKernel.find(call, arguments[0]);
     }
-    CompiledExpression part =
-        arguments.length == 3 ? SubstringKernel.find(call, arguments[0]) : null;
-    return part != null ? part : new CallNode(call, arguments);
+    return kernel != null ? kernel : new CallNode(call, arguments);
+  }
+
+  private static @Nullable CompiledExpression binaryKernel(
+      Call call, CompiledExpression left, CompiledExpression right) {
+    CompiledExpression kernel = ComparisonKernel.find(call.function(), left, right);
+    if (kernel == null) {
+      kernel = ArithmeticKernel.find(call, left, right);
+    }
+    if (kernel == null) {
+      kernel = LikeKernel.find(call, left);
+    }
+    return kernel != null ? kernel : JsonbTestKernel.find(call, left);
   }
 
   /// A column in a short list is compared with one value after the other, in kernels.

@@ -1,11 +1,27 @@
 package io.massifdb.expression.eval;
 
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
+import org.jspecify.annotations.Nullable;
 
 /// What all kernels share.
 final class Kernels {
   private Kernels() {}
+
+  /// Whether a call is of a built-in function whose first argument is declared with this type.
+  static boolean isBuiltInOn(Expression.Call call, TypeKind kind) {
+    return call.function().origin() instanceof Function.Origin.BuiltIn
+        && !call.function().arguments().isEmpty()
+        && call.function().arguments().getFirst().kind() == kind;
+  }
+
+  /// The value of a constant; null for NULL and for any other expression.
+  static @Nullable Object constant(Expression expression) {
+    return expression instanceof Expression.Constant constant ? constant.value() : null;
+  }
 
   /// A row is NULL where an operand is.
   static void copyNulls(Rows rows, Vector a, Vector b, Vector result) {

@@ -1,23 +1,27 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// LIKE and NOT LIKE with a constant pattern whose only wildcard is `%`: its pieces are looked for
-/// in the bytes, since no character of UTF-8 begins within another one.
+/// LIKE and ILIKE with a constant pattern. It looks for the pieces between the pattern's `%` in the
+/// bytes, since no character of UTF-8 begins within another one. ILIKE is LIKE in lower case.
 final class LikeKernel extends CompiledExpression {
   /// The search here cannot be cancelled, and takes longer with a longer pattern.
   private static final int PATTERN_LENGTH_MAX = 256;
+
+  /// Stands for `_` in a piece. UTF-8 has no such byte.
+  private static final byte ANY = (byte) 0xff;
 
   private final CompiledExpression text;
   private final byte[][] pieces;
@@ -32,29 +36,40 @@ final class LikeKernel extends CompiledExpression {
 
   static @Nullable CompiledExpression find(Expression.Call call, CompiledExpression text) {
     String name = call.function().name();
-    boolean isLike = call.function().isOperator() && (name.equals("~~") || name.equals("!~~"));
-    if (!isLike
+    boolean ignoresCase = name.equals("~~*") || name.equals("!~~*");
+    if (!(ignoresCase || name.equals("~~") || name.equals("!~~"))
         || !text.type().kind().isText()
         || text.type().kind() == TypeKind.CITEXT
-        || !(call.arguments().get(1) instanceof Expression.Constant constant)
-        || !(constant.value() instanceof String pattern)
-        || pattern.length() > PATTERN_LENGTH_MAX
-        || pattern.indexOf('_') >= 0
-        || pattern.indexOf('\\') >= 0) {
+        || !(Kernels.constant(call.arguments().get(1)) instanceof String pattern)
+        || pattern.length() > PATTERN_LENGTH_MAX) {
       return null;
     }
-    return new LikeKernel(text, pieces(pattern), name.startsWith("!"));
+    byte[][] pieces = pieces(ignoresCase ? StringFunctions.lower(pattern) : pattern);
+    CompiledExpression searched = ignoresCase ? LetterCaseKernel.of(text, true) : text;
+    return pieces == null || searched == null
+        ? null
+        : new LikeKernel(searched, pieces, name.startsWith("!"));
   }
 
-  /// What stands between the wildcards: n of them make n + 1 pieces, empty ones included.
-  private static byte[][] pieces(String pattern) {
+  /// What stands between the `%`: n of them make n + 1 pieces, empty ones included. Null for a
+  /// pattern that ends in its escape character, which is an error for some texts.
+  private static byte @Nullable [][] pieces(String pattern) {
+    byte[] bytes = pattern.getBytes(StandardCharsets.UTF_8);
     List<byte[]> pieces = new ArrayList<>();
-    int from = 0;
-    for (int at = pattern.indexOf('%'); at >= 0; at = pattern.indexOf('%', from)) {
-      pieces.add(pattern.substring(from, at).getBytes(StandardCharsets.UTF_8));
-      from = at + 1;
+    ByteArrayOutputStream piece = new ByteArrayOutputStream();
+    for (int at = 0; at < bytes.length; at++) {
+      if (bytes[at] == '%') {
+        pieces.add(piece.toByteArray());
+        piece.reset();
+      } else if (bytes[at] != '\\') {
+        piece.write(bytes[at] == '_' ? ANY : bytes[at]);
+      } else if (++at < bytes.length) {
+        piece.write(bytes[at]);
+      } else {
+        return null;
+      }
     }
-    pieces.add(pattern.substring(from).getBytes(StandardCharsets.UTF_8));
+    pieces.add(piece.toByteArray());
     return pieces.toArray(byte[][]::new);
   }
 
@@ -75,40 +90,64 @@ final class LikeKernel extends CompiledExpression {
   }
 
   private boolean matches(byte[] data, int start, int end) {
-    byte[] first = pieces[0];
-    if (!isAt(data, start, end, first)) {
-      return false;
-    }
+    int at = endOf(pieces[0], data, start, end);
     if (pieces.length == 1) {
-      return end - start == first.length;
+      return at == end;
     }
-    byte[] last = pieces[pieces.length - 1];
-    int at = start + first.length;
-    int limit = end - last.length;
-    for (int piece = 1; piece < pieces.length - 1; piece++) {
-      at = endOfNext(data, at, limit, pieces[piece]);
-      if (at < 0) {
-        return false;
-      }
+    for (int piece = 1; piece < pieces.length - 1 && at >= 0; piece++) {
+      at = endOfNext(pieces[piece], data, at, end);
     }
-    return at <= limit && isAt(data, limit, end, last);
+    return at >= 0 && endsWith(pieces[pieces.length - 1], data, at, end);
   }
 
   /// Behind the first place at or after `from` where the piece stands; -1 when there is none.
-  private static int endOfNext(byte[] data, int from, int end, byte[] piece) {
+  private static int endOfNext(byte[] piece, byte[] data, int from, int end) {
+    if (piece.length == 0 || piece[0] == ANY) {
+      // A try within a character only repeats the one at its start.
+      int found = -1;
+      for (int at = from; found < 0 && at <= end - piece.length; at++) {
+        found = endOf(piece, data, at, end);
+      }
+      return found;
+    }
+    byte first = piece[0];
     for (int at = from; at <= end - piece.length; at++) {
-      if (isAt(data, at, end, piece)) {
-        return at + piece.length;
+      int found = data[at] == first ? endOf(piece, data, at, end) : -1;
+      if (found >= 0) {
+        return found;
       }
     }
     return -1;
   }
 
-  /// Its first and last byte are looked at first: nearly all places fail there.
-  private static boolean isAt(byte[] data, int at, int end, byte[] piece) {
-    int last = piece.length - 1;
-    return end - at > last
-        && (last < 0 || (data[at] == piece[0] && data[at + last] == piece[last]))
-        && Arrays.equals(data, at, at + piece.length, piece, 0, piece.length);
+  /// Behind the piece if it stands at `from`; else -1.
+  private static int endOf(byte[] piece, byte[] data, int from, int end) {
+    int at = from;
+    for (byte wanted : piece) {
+      if (at == end || (data[at++] != wanted && wanted != ANY)) {
+        return -1;
+      }
+      while (wanted == ANY && at < end && continuesCharacter(data[at])) {
+        at++;
+      }
+    }
+    return at;
+  }
+
+  private static boolean endsWith(byte[] piece, byte[] data, int start, int end) {
+    int at = end;
+    for (int i = piece.length - 1; i >= 0; i--) {
+      if (at == start || (data[--at] != piece[i] && piece[i] != ANY)) {
+        return false;
+      }
+      while (piece[i] == ANY && continuesCharacter(data[at])) {
+        at--;
+      }
+    }
+    return true;
+  }
+
+  private static boolean continuesCharacter(byte utf8) {
+    return (utf8 & 0xc0) == 0x80;
   }
 }

@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// PostgreSQL's input routines: text to datum, with the modifiers of the type applied as in an
 /// assignment of a literal.
 public final class TextParser {
+  /// So many digits fit into a long.
+  private static final int SHORT_NUMERIC_LENGTH = 18;
+
   private static final Pattern DECIMAL =
       Pattern.compile("[+-]?([0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][+-]?[0-9]+)?");
   private static final Pattern BLANK = Pattern.compile("[ \\t\\n\\r]");
@@ -267,7 +270,33 @@ public final class TextParser {
     };
   }
 
+  /// Digits with at most a minus and a point, so few that they fit into a long; else null.
+  private static @Nullable Numeric parseShortNumeric(String text) {
+    int first = text.startsWith("-") ? 1 : 0;
+    if (text.length() - first > SHORT_NUMERIC_LENGTH) {
+      return null;
+    }
+    long unscaled = 0;
+    int point = -1;
+    for (int at = first; at < text.length(); at++) {
+      char c = text.charAt(at);
+      if (c >= '0' && c <= '9') {
+        unscaled = unscaled * 10 + (c - '0');
+      } else if (c == '.' && point < 0 && at > first) {
+        point = at;
+      } else {
+        return null;
+      }
+    }
+    int scale = point < 0 ? 0 : text.length() - point - 1;
+    return text.length() == first ? null : Numeric.of(first == 0 ? unscaled : -unscaled, scale);
+  }
+
   public static Numeric parseNumeric(String text) {
+    Numeric small = parseShortNumeric(text);
+    if (small != null) {
+      return small;
+    }
     String plain = trim(text);
     if (DECIMAL.matcher(SearchedText.of(plain)).matches()) {
       int exponent = Math.max(plain.indexOf('e'), plain.indexOf('E'));

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Operators and functions that take json and jsonb apart.
-final class JsonAccess {
+public final class JsonAccess {
   private static final Pattern INDEX = Pattern.compile("[-+]?\\d{1,9}");
 
   private JsonAccess() {}
@@ -95,7 +95,7 @@ final class JsonAccess {
   }
 
   /// A step of a path as the place in an array; null if it is no number.
-  static @Nullable Integer index(String step) {
+  public static @Nullable Integer index(String step) {
     return INDEX.matcher(step).matches() ? Integer.valueOf(step) : null;
   }
 

@@ -5,6 +5,7 @@ import static io.massifdb.expression.function.Arguments.truth;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.function.Function.CallSite;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.JsonText;
@@ -57,10 +58,13 @@ public final class JsonPathFunctions {
     return new JsonPathSteps(path, JsonText.parse(text(a, 0)), variables, site.context());
   }
 
-  /// A silenced error ends the search, and the items before it are the result.
   private static List<Object> found(@Nullable Object[] a, CallSite site, boolean silent) {
     JsonPath path = JsonPathParser.parse(text(a, 1));
-    JsonPathSteps steps = steps(path, a, site);
+    return found(path, steps(path, a, site), silent);
+  }
+
+  /// A silenced error ends the search, and the items before it are the result.
+  private static List<Object> found(JsonPath path, JsonPathSteps steps, boolean silent) {
     List<Object> found = new ArrayList<>();
     Supplier<List<Object>> search =
         () -> {
@@ -74,13 +78,33 @@ public final class JsonPathFunctions {
 
   private static @Nullable Boolean exists(@Nullable Object[] a, CallSite site, boolean silent) {
     JsonPath path = JsonPathParser.parse(text(a, 1));
-    JsonPathSteps steps = steps(path, a, site);
+    return exists(path, steps(path, a, site), silent);
+  }
+
+  /// `jsonb_path_exists` on stored bytes.
+  public static @Nullable Boolean exists(
+      JsonPath path, JsonbReader reader, int root, boolean silent, EvaluationContext context) {
+    return exists(
+        path, new JsonPathSteps(path, reader.parseLazily(root), Map.of(), context), silent);
+  }
+
+  private static @Nullable Boolean exists(JsonPath path, JsonPathSteps steps, boolean silent) {
     Supplier<Boolean> search = () -> steps.exists(path.root());
     return silent ? JsonPathSteps.silently(search) : search.get();
   }
 
-  private static @Nullable Object match(@Nullable Object[] a, CallSite site, boolean silent) {
-    List<Object> items = found(a, site, silent);
+  private static @Nullable Boolean match(@Nullable Object[] a, CallSite site, boolean silent) {
+    return truthOf(found(a, site, silent), silent);
+  }
+
+  /// `jsonb_path_match` on stored bytes.
+  public static @Nullable Boolean match(
+      JsonPath path, JsonbReader reader, int root, boolean silent, EvaluationContext context) {
+    JsonPathSteps steps = new JsonPathSteps(path, reader.parseLazily(root), Map.of(), context);
+    return truthOf(found(path, steps, silent), silent);
+  }
+
+  private static @Nullable Boolean truthOf(List<Object> items, boolean silent) {
     if (items.size() == 1 && items.getFirst() instanceof Boolean truth) {
       return truth;
     }

@@ -287,6 +287,10 @@ public final class StringFunctions {
     return mapCase(text, Character::toLowerCase);
   }
 
+  public static String upper(String text) {
+    return mapCase(text, Character::toUpperCase);
+  }
+
   /// Folds case by the collation of a call.
   public static String lower(String text, Function.CallSite site) {
     Collation collation = site.arguments().getFirst().collation();
