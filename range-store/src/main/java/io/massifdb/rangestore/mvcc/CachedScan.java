@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.RowBlock;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A forward scan over nothing but versions: from the {@link RowCache} what it has, the rest from
- * the engine. The rest of a single span is left in the cache. Many spans are mostly keys that a
- * join looks up, which the engine's one iterator finds cheaper than one for each gap: from the
- * first key that the cache lacks on, it serves all.
+ * the engine. The rest of a single span is left in the cache.
+ *
+ * <p>Many spans are mostly keys that a join looks up. The engine finds those between two blocks
+ * with one iterator. A request with very many keys also reads blocks at the keys that it misses, in
+ * proportion to its keys, so that a table which reports only look up in gets into the cache too.
  */
 public final class CachedScan {
   /** A block has at least this part of the usual rows, unless it closes a gap. */
@@ -26,6 +29,15 @@ public final class CachedScan {
   /** A block is handed over whole, so it must fit into an answer however wide its rows are. */
   private static final int BLOCK_BYTES_MAX = 4 << 20;
 
+  /** A request fills the cache when it has a key for so many rows of one block, or more keys. */
+  private static final int BLOCK_ROWS_PER_KEY = 4;
+
+  /** The rows that it may read ahead for each key. They take half as long as the key's seek. */
+  private static final int ROWS_AHEAD_PER_KEY = 16;
+
+  /** A wider row counts as several. */
+  private static final int ROW_BYTES = 256;
+
   private final MvccReader versions;
   private final RowCache cache;
   private final RowCache.Filling filling;
@@ -35,6 +47,9 @@ public final class CachedScan {
 
   /** All rows of the present block before it were looked at. */
   private int reached;
+
+  /** The rows that may still be read for the cache alone. */
+  private long rowsAhead;
 
   /** Receives the rows. */
   public interface Rows extends MvccScan.Rows {
@@ -52,33 +67,54 @@ public final class CachedScan {
     this.filling = filling;
     this.spans = spans;
     this.at = at;
+    long keys = spans.all().size();
+    rowsAhead =
+        keys > 1 && keys * BLOCK_ROWS_PER_KEY >= cache.blockRows() ? keys * ROWS_AHEAD_PER_KEY : 0;
   }
 
   public MvccScan.Outcome run(Rows rows) {
+    Key last = spans.hull().end();
+    Key position = spans.hull().start();
     for (int i = 0; i < spans.all().size(); i++) {
       KeySpan span = spans.all().get(i);
-      Key position = span.start();
+      position = span.start().compareTo(position) > 0 ? span.start() : position;
       while (position.compareTo(span.end()) < 0) {
         RowCache.Block block = blockAt(position);
+        if (block == null && readsAhead(position, last)) {
+          block = blockAt(position);
+        }
+        Key stop;
         if (block != null) {
           boolean enough = take(block, position, span.end(), rows);
           position = min(block.to(), span.end());
-          if (enough) {
-            return stoppedAt(position, i);
-          }
-        } else if (spans.isSingle()) {
-          Key end = cache.nextBlock(position, span.end());
-          Key stop = readGap(new KeySpan(position, end), rows);
-          if (stop != null) {
-            return stoppedAt(stop, i);
-          }
-          position = end;
+          stop = enough ? position : null;
         } else {
-          return readRest(i, position, rows);
+          KeySpan gap = new KeySpan(position, cache.nextBlock(position, last));
+          stop = spans.isSingle() ? readGap(gap, rows) : lookUp(i, gap, rows);
+          position = gap.end();
+        }
+        if (stop != null) {
+          return new MvccScan.Outcome(stop.compareTo(last) < 0 ? stop : null, Map.of());
         }
       }
     }
     return new MvccScan.Outcome(null, Map.of());
+  }
+
+  /** Reads the block that begins at a key into the cache, if the request can afford it. */
+  private boolean readsAhead(Key from, Key last) {
+    if (rowsAhead < cache.blockRows() || !cache.hasRoomForBlock(BLOCK_BYTES_MAX)) {
+      return false;
+    }
+    long left = rowsAhead - cache.blockRows();
+    readGap(
+        new KeySpan(from, cache.nextBlock(from, last)),
+        (_, value) -> {
+          Work.checkpoint();
+          rowsAhead -= 1 + value.length / ROW_BYTES;
+          return rowsAhead <= left;
+        });
+    return true;
   }
 
   private RowCache.@Nullable Block blockAt(Key position) {
@@ -100,7 +136,7 @@ public final class CachedScan {
   }
 
   /** Returns where it stopped before the end, if it did. */
-  private @Nullable Key readGap(KeySpan gap, Rows rows) {
+  private @Nullable Key readGap(KeySpan gap, MvccScan.Rows rows) {
     Draft draft = new Draft(gap);
     try (ForwardCursor cursor = versions.cursor(KeySpans.of(gap), at)) {
       while (cursor.advance()) {
@@ -119,24 +155,24 @@ public final class CachedScan {
     return null;
   }
 
-  private MvccScan.Outcome readRest(int first, Key position, Rows rows) {
-    List<KeySpan> rest = new ArrayList<>(spans.all().subList(first, spans.all().size()));
-    rest.set(0, new KeySpan(position, rest.getFirst().end()));
-    try (VersionCursor cursor = versions.cursor(new KeySpans(rest), at, false)) {
+  /** As {@link #readGap} for what the spans from the {@code first} on have in the gap. */
+  private @Nullable Key lookUp(int first, KeySpan gap, Rows rows) {
+    List<KeySpan> parts = new ArrayList<>();
+    for (KeySpan span : spans.all().subList(first, spans.all().size())) {
+      KeySpan part = span.intersect(gap);
+      if (part == null) {
+        break;
+      }
+      parts.add(part);
+    }
+    try (VersionCursor cursor = versions.cursor(new KeySpans(parts), at)) {
       while (cursor.advance()) {
         if (rows.accept(cursor.key(), cursor.value())) {
-          return stoppedAt(cursor.key().next(), spans.all().size() - 1);
+          return cursor.key().next();
         }
       }
     }
-    return new MvccScan.Outcome(null, Map.of());
-  }
-
-  /** What lies behind {@code position} is still to be read, if anything does. */
-  private MvccScan.Outcome stoppedAt(Key position, int span) {
-    boolean isOver =
-        span == spans.all().size() - 1 && position.compareTo(spans.all().get(span).end()) >= 0;
-    return new MvccScan.Outcome(isOver ? null : position, Map.of());
+    return null;
   }
 
   private static Key min(Key left, Key right) {

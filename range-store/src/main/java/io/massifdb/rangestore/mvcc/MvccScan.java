@@ -138,7 +138,7 @@ public final class MvccScan {
   }
 
   /** Nothing but versions is to be read, from the start of the spans on. */
-  public boolean isPlain() {
+  private boolean isPlain() {
     return layer.isEmpty() && conflicts.isEmpty() && rest == null && !spec.reverse();
   }
 
@@ -175,6 +175,22 @@ public final class MvccScan {
   public Outcome run(MvccReader snapshot, Rows rows) {
     Outcome ended = scanWindow(snapshot, rows);
     return ended != null ? ended : endOfWindow();
+  }
+
+  /**
+   * As {@link #run(MvccReader, Rows)}, with the committed rows from the cache where it has them.
+   * The scan must have no conflicts.
+   */
+  public Outcome run(
+      MvccReader snapshot, RowCache cache, RowCache.Filling filling, CachedScan.Rows rows) {
+    if (spec.reverse()) {
+      return run(snapshot, rows);
+    }
+    CachedScan committed = new CachedScan(snapshot, cache, filling, window, spec.at());
+    LayeredRows merged = new LayeredRows(layer, rows);
+    Key end = window.hull().end();
+    Key reached = merged.finish(Objects.requireNonNullElse(committed.run(merged).resume(), end));
+    return reached.compareTo(end) < 0 ? new Outcome(reached, Map.of()) : endOfWindow();
   }
 
   private boolean isPageFull() {

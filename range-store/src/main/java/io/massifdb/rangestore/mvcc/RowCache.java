@@ -278,6 +278,16 @@ public final class RowCache {
     return new Key(rows.keys()[0]);
   }
 
+  /** Whether it would keep a block of up to so many bytes, so that reading one ahead can pay. */
+  boolean hasRoomForBlock(long bytesMax) {
+    lock.lock();
+    try {
+      return hasRoomFor(Math.min(bytesMax, settings.bytesMax() / 2));
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private boolean hasRoomFor(long more) {
     long now = clock.monotonicNanos();
     if (bytes + more > settings.bytesMax() && now - sweptNanos >= SWEEP_NANOS) {

@@ -257,16 +257,21 @@ final class ReadEvaluation {
       note(turn, scan, null);
       turn.longRead().releaseLatches();
       MvccReader versions = turn.reader.over(snapshot, filling);
-      return output instanceof CachedScan.Rows rows && prepared.isPlain() && usesRowCache()
-          ? new CachedScan(versions, cache, filling, scan.spans(), turn.readTimestamp()).run(rows)
+      return output instanceof CachedScan.Rows rows && usesRowCache(scan)
+          ? prepared.run(versions, cache, filling, rows)
           : prepared.run(versions, output);
     }
   }
 
-  /** Background work reads a table once, and would only fill the heap. */
-  private boolean usesRowCache() {
+  /**
+   * Background work reads a table once, and would only fill the heap. A scan that skips rows must
+   * look at each of them.
+   */
+  private boolean usesRowCache(Request.Scan scan) {
     Priority priority = Work.priority();
-    return !cache.isOff() && (priority == null || !priority.background());
+    return !cache.isOff()
+        && scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
+        && (priority == null || !priority.background());
   }
 
   /** Notes what was read up to where the scan goes on. */

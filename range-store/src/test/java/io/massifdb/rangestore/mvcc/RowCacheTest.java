@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.RowBlock;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Scans through the cache against scans of the engine, with writes before, during and after. */
@@ -34,6 +36,9 @@ class RowCacheTest {
 
   /** Below it nobody reads: versions may be gone. */
   private long threshold = 1;
+
+  /** What the reader has written itself. */
+  private List<KeyValue> overlay = List.of();
 
   /** Rows that did not come from the engine. */
   private int rowsOfBlocks;
@@ -83,6 +88,65 @@ class RowCacheTest {
   }
 
   @Test
+  void aReaderWithWritesOfItsOwnTakesTheOtherRowsFromTheCache() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    overlay = List.of(new KeyValue(key(10), bytes("own")), new KeyValue(key(21), null));
+    List<String> first = scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {});
+    assertThat(first).hasSize(KEYS - 1).contains("10=own").doesNotContain("21=v21");
+    assertThat(scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {})).isEqualTo(first);
+    assertThat(rowsOfBlocks).isEqualTo(KEYS - 2);
+
+    overlay = List.of();
+    assertThat(scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {}))
+        .contains("10=v10", "21=v21");
+  }
+
+  /** Every fifth key, as a join looks them up. */
+  private static KeySpans manyKeys() {
+    return new KeySpans(
+        IntStream.range(0, KEYS / 5).mapToObj(i -> KeySpan.of(key(5 * i))).toList());
+  }
+
+  @Test
+  void aTableThatIsOnlyLookedUpInGetsIntoTheCache() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    cache = cache(8, 1 << 20);
+    List<String> first = scan(manyKeys(), now, Integer.MAX_VALUE, () -> {});
+    assertThat(first).isEqualTo(engineScan(manyKeys(), now)).hasSize(8);
+    rowsOfBlocks = 0;
+    assertThat(scan(manyKeys(), now, Integer.MAX_VALUE, () -> {})).isEqualTo(first);
+    assertThat(rowsOfBlocks).isEqualTo(8);
+  }
+
+  @Test
+  void aFewKeysReadNothingAhead() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    cache = cache(36, 1 << 20);
+    scan(manyKeys(), now, Integer.MAX_VALUE, () -> {});
+    scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {});
+    assertThat(rowsOfBlocks).isZero();
+  }
+
+  @Test
+  void keysBehindAMissingBlockComeFromTheCache() {
+    for (int number = 0; number < KEYS; number++) {
+      write(number, "v" + number);
+    }
+    cache = cache(16, 1 << 20);
+    scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {});
+    write(1, "new");
+    KeySpans keys = new KeySpans(List.of(KeySpan.of(key(1)), KeySpan.of(key(30))));
+    assertThat(scan(keys, now, Integer.MAX_VALUE, () -> {})).containsExactly("1=new", "30=v30");
+    assertThat(rowsOfBlocks).isEqualTo(1);
+  }
+
+  @Test
   void whatIsWrittenWhileABlockIsReadKeepsItOut() {
     for (int number = 0; number < KEYS; number++) {
       write(number, "v" + number);
@@ -114,12 +178,28 @@ class RowCacheTest {
         KeySpans spans = random.chance(0.7) ? KeySpans.of(span(random)) : points(random);
         long at = threshold + random.nextInt((int) (now - threshold) + 1);
         int limit = random.chance(0.5) ? Integer.MAX_VALUE : 1 + random.nextInt(10);
+        overlay = random.chance(0.5) ? List.of() : someWrites(random);
         List<String> expected = engineScan(spans, at);
         Runnable meanwhile =
             random.chance(0.5) ? () -> {} : () -> writeSomething(random.split("meanwhile"));
         assertThat(scan(spans, at, limit, meanwhile)).isEqualTo(expected);
       }
     }
+  }
+
+  private static List<KeyValue> someWrites(SeededRandom random) {
+    List<KeyValue> writes = new ArrayList<>();
+    double share = random.chance(0.5) ? 0.05 : 0.5;
+    for (int number = 0; number < KEYS; number++) {
+      if (random.chance(share)) {
+        writes.add(new KeyValue(key(number), random.chance(0.3) ? null : bytes("own")));
+      }
+    }
+    return writes;
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   private void writeSomething(SeededRandom random) {
@@ -173,27 +253,31 @@ class RowCacheTest {
 
   private static KeySpans points(SeededRandom random) {
     TreeSet<Integer> numbers = new TreeSet<>();
-    for (int i = 0; i < 6; i++) {
+    for (int i = random.chance(0.5) ? 2 : 6; i > 0; i--) {
       numbers.add(random.nextInt(KEYS));
     }
-    return new KeySpans(numbers.stream().map(number -> KeySpan.of(key(number))).toList());
+    List<KeySpan> spans = new ArrayList<>();
+    for (int number : numbers) {
+      // Some spans reach up to the next one, and so across blocks.
+      Integer next = numbers.higher(number);
+      spans.add(
+          next != null && next > number + 1 && random.chance(0.3)
+              ? new KeySpan(key(number), key(next - 1))
+              : KeySpan.of(key(number)));
+    }
+    return new KeySpans(spans);
+  }
+
+  private MvccScan.Spec spec(KeySpans spans, long at) {
+    return new MvccScan.Spec(
+        spans, false, new Timestamp(at), null, Integer.MAX_VALUE, overlay, _ -> true, _ -> false);
   }
 
   private List<String> engineScan(KeySpans spans, long at) {
     List<String> rows = new ArrayList<>();
-    MvccScan.Spec spec =
-        new MvccScan.Spec(
-            spans,
-            false,
-            new Timestamp(at),
-            null,
-            Integer.MAX_VALUE,
-            List.of(),
-            _ -> true,
-            _ -> false);
     new MvccReader(engine, new IntentIndex())
         .scan(
-            spec,
+            spec(spans, at),
             (key, value) -> {
               rows.add(text(key.bytes(), value));
               return false;
@@ -220,7 +304,7 @@ class RowCacheTest {
     try (RowCache.Filling filling = cache.begin(spans.hull());
         Engine.Snapshot snapshot = engine.snapshot()) {
       MvccReader reader = new MvccReader(snapshot, new IntentIndex());
-      return new CachedScan(reader, cache, filling, spans, new Timestamp(at)).run(page);
+      return reader.prepare(spec(spans, at), true).run(reader, cache, filling, page);
     }
   }
 
