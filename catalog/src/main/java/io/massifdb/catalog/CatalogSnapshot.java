@@ -17,6 +17,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,7 @@ public final class CatalogSnapshot {
   private final Contents contents;
   private final @Nullable CatalogDependencies asked;
   private final @Nullable CatalogReads reads;
+  private final Derivations derivations;
 
   private record Contents(
       PersistentMap<Long, DatabaseDescriptor> databases,
@@ -112,6 +115,16 @@ public final class CatalogSnapshot {
       Contents contents,
       @Nullable CatalogDependencies asked,
       @Nullable CatalogReads reads) {
+    this(version, contents, asked, reads, new Derivations());
+  }
+
+  private CatalogSnapshot(
+      long version,
+      Contents contents,
+      @Nullable CatalogDependencies asked,
+      @Nullable CatalogReads reads,
+      Derivations derivations) {
+    this.derivations = derivations;
     this.version = version;
     this.contents = contents;
     this.asked = asked;
@@ -145,18 +158,47 @@ public final class CatalogSnapshot {
 
   /// The same catalog, which notes what a plan depends on.
   public CatalogSnapshot noting(CatalogDependencies dependencies) {
-    return new CatalogSnapshot(version, contents, dependencies, reads);
+    return new CatalogSnapshot(version, contents, dependencies, reads, derivations);
   }
 
   /// The same catalog, which records what DDL reads. So do the snapshots that are made from it, but
   /// for [#withVersion].
   public CatalogSnapshot recording(CatalogReads into) {
-    return new CatalogSnapshot(version, contents, asked, into);
+    return new CatalogSnapshot(version, contents, asked, into, derivations);
   }
 
   /// The number of the last DDL commit that it includes.
   public long version() {
     return version;
+  }
+
+  /// The value of this class that was computed for a database of this snapshot, or else a new one.
+  /// All sessions share it, so it must be thread-safe and depend on nothing but the catalog. A
+  /// snapshot with any change, committed or not, starts without values.
+  ///
+  /// @param make is given a snapshot that notes and records nothing
+  public <T> T derived(Class<T> kind, long databaseId, Function<CatalogSnapshot, T> make) {
+    noteEverything();
+    return derivations.get(
+        kind,
+        databaseId,
+        () -> make.apply(new CatalogSnapshot(version, contents, null, null, derivations)));
+  }
+
+  /// The number of the cluster's tables, views, sequences, types and routines, rounded up to a
+  /// power of two so that a plan which relies on it outlasts most DDL.
+  public int roughSize() {
+    int size = Integer.highestOneBit(2 * Math.max(1, contents.lookups.relationCount()) - 1);
+    if (asked != null) {
+      asked.note(new Question.RoughSize(), Optional.of(size));
+    }
+    return size;
+  }
+
+  /// No relation of the cluster has a higher id.
+  public long highestRelationId() {
+    noteEverything();
+    return Objects.requireNonNullElse(contents.relations.lastKey(), 0L);
   }
 
   // ---- enumerations
@@ -271,12 +313,61 @@ public final class CatalogSnapshot {
     return indexed(Kind.ROW_TYPE_USER, tableId, TableDescriptor.class);
   }
 
+  /// The users' types that are made of the row type of this table.
+  public List<TypeDescriptor> typesOfRowType(long tableId) {
+    noteEverything();
+    return indexed(Kind.ROW_TYPE_IN_TYPE, tableId, TypeDescriptor.class);
+  }
+
   /// The definitions of other objects that refer to a relation or a type.
   public List<Definition> dependents(long id) {
-    noteEverything();
-    return indexed(Kind.DEPENDENT, id, Relation.class).stream()
+    return dependentRelations(id).stream()
         .flatMap(owner -> Definition.of(owner).stream())
         .filter(it -> it.dependsOn(id, 0))
+        .toList();
+  }
+
+  /// The relations whose definitions refer to a relation or a type.
+  public List<Relation> dependentRelations(long id) {
+    noteEverything();
+    return indexed(Kind.DEPENDENT, id, Relation.class);
+  }
+
+  /// The partitions of a table, including one whose detach is pending.
+  public List<TableDescriptor> partitionsOf(long tableId) {
+    noteEverything();
+    return indexed(Kind.PARTITION, tableId, TableDescriptor.class);
+  }
+
+  /// The table that has an index, a foreign key, a trigger or a policy of this oid, or the type
+  /// whose arrays have it.
+  public List<Relation> ownersOfPart(long oid) {
+    noteEverything();
+    return indexed(Kind.PART, oid, Relation.class);
+  }
+
+  /// The ids of the relations of a database that have this name, or an index, a constraint, a
+  /// trigger or a policy of this name. Leading underscores are not compared.
+  public List<Long> idsByName(long databaseId, String name) {
+    noteEverything();
+    return contents.lookups.ids(new LookupKey(Kind.ANY_NAME, databaseId, LookupKey.stem(name)));
+  }
+
+  /// As [#idsByName], for every name with this prefix. An id may come several times.
+  public List<Long> idsByNamePrefix(long databaseId, String prefix) {
+    noteEverything();
+    return contents.lookups.idsByPrefix(
+        new LookupKey(Kind.ANY_NAME, databaseId, LookupKey.stem(prefix)));
+  }
+
+  /// The relations of a schema whose names differ from this one in leading underscores at most.
+  List<Relation> namedAlike(long schemaId, String name) {
+    noteEverything();
+    return Stream.of(Kind.RELATION_NAME, Kind.UNDERSCORED)
+        .map(kind -> new LookupKey(kind, schemaId, LookupKey.stem(name)))
+        .flatMap(key -> contents.lookups.ids(key).stream())
+        .sorted()
+        .map(id -> requireNonNull(contents.relations.get(id)))
         .toList();
   }
 
@@ -403,10 +494,16 @@ public final class CatalogSnapshot {
     return asTable(named(contents.relations, Kind.INDEX_NAME, schemaId, indexName));
   }
 
-  /// The table that has the foreign key of this oid.
+  /// The table that has the foreign key, or the deferrable key, of this oid.
   public Optional<TableDescriptor> tableOfForeignKey(long oid) {
-    noteEverything();
-    return indexed(Kind.FOREIGN_KEY, oid, TableDescriptor.class).stream().findFirst();
+    for (Relation owner : ownersOfPart(oid)) {
+      if (owner instanceof TableDescriptor table
+          && (Each.any(table.foreignKeys(), it -> it.oid() == oid)
+              || Each.any(table.allIndexes(), it -> it.isDeferrableKey() && it.oid() == oid))) {
+        return Optional.of(table);
+      }
+    }
+    return Optional.empty();
   }
 
   /// The relation of this schema that has the name, or an index of that name. DDL that asks relies

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Looks up the types that users defined.
@@ -135,15 +136,20 @@ public final class CatalogTypes {
             .toList());
   }
 
+  /// The user's type that has this oid, or whose arrays have it.
+  public static Optional<TypeDescriptor> descriptor(
+      long oid, CatalogSnapshot catalog, long databaseId) {
+    return Stream.concat(catalog.relation(oid).stream(), catalog.ownersOfPart(oid).stream())
+        .filter(it -> it instanceof TypeDescriptor && it.databaseId() == databaseId)
+        .map(TypeDescriptor.class::cast)
+        .findFirst();
+  }
+
   /// The type of this oid, of an array of it too; null when no user defined it.
   public static @Nullable SqlType byOid(int oid, CatalogSnapshot catalog, long databaseId) {
-    for (TypeDescriptor type : catalog.types(databaseId)) {
-      if (type.id() == oid) {
-        return type.type();
-      }
-      if (type.arrayOid() == oid) {
-        return SqlType.declaredArray(type.type());
-      }
+    TypeDescriptor type = descriptor(oid, catalog, databaseId).orElse(null);
+    if (type != null) {
+      return type.id() == oid ? type.type() : SqlType.declaredArray(type.type());
     }
     TableDescriptor table = catalog.table(RowType.tableOf(oid)).orElse(null);
     if (table == null || table.databaseId() != databaseId) {

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -14,6 +15,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.type.DomainType;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -38,14 +40,23 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     TYPE,
     /// The tables with a foreign key to a table.
     REFERENCING,
-    /// The table that has the foreign key, or the deferrable key, of an oid.
-    FOREIGN_KEY,
+    /// The table that has the index, foreign key, trigger or policy of an oid, or the type whose
+    /// arrays have it.
+    PART,
+    /// In a database: who has a name, or a part of that name. The key holds the name's [#stem].
+    ANY_NAME,
+    /// In a schema: the relations whose names begin with an underscore, by their [#stem].
+    UNDERSCORED,
+    /// Of a table, including one whose detach is pending.
+    PARTITION,
     /// Of a table.
     OWNED_SEQUENCE,
     /// The others whose definitions refer to a relation or a type.
     DEPENDENT,
     /// The tables with a column of a table's row type.
     ROW_TYPE_USER,
+    /// The types that are made of a table's row type.
+    ROW_TYPE_IN_TYPE,
     /// Of a database: who has a definition that is still as it was written.
     UNRESOLVED
   }
@@ -54,12 +65,25 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     this(kind, scope, "");
   }
 
+  /// A name without its leading underscores, which a type shares with the type of its arrays.
+  static String stem(String name) {
+    int start = 0;
+    while (start < name.length() && name.charAt(start) == '_') {
+      start++;
+    }
+    return name.substring(start);
+  }
+
   /// All keys of a descriptor; none for null.
   static Set<LookupKey> of(@Nullable Descriptor descriptor) {
     Set<LookupKey> keys = new TreeSet<>();
     if (descriptor instanceof Relation relation) {
       Kind named = relation instanceof RoutineDescriptor ? Kind.ROUTINE_NAME : Kind.RELATION_NAME;
       keys.add(new LookupKey(named, relation.schemaId(), relation.name()));
+      addName(keys, relation, relation.name());
+      if (relation.name().startsWith("_")) {
+        keys.add(new LookupKey(Kind.UNDERSCORED, relation.schemaId(), stem(relation.name())));
+      }
       for (Definition definition : Definition.of(relation)) {
         if (!StoredText.isResolved(definition.text())) {
           keys.add(new LookupKey(Kind.UNRESOLVED, relation.databaseId()));
@@ -81,13 +105,22 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
       case RoleDescriptor it -> keys.add(new LookupKey(Kind.ROLE_NAME, 0, it.name()));
       case SchemaDescriptor it ->
           keys.add(new LookupKey(Kind.SCHEMA_NAME, it.databaseId(), it.name()));
-      case TypeDescriptor it -> keys.add(new LookupKey(Kind.TYPE, it.databaseId()));
+      case TypeDescriptor it -> {
+        keys.add(new LookupKey(Kind.TYPE, it.databaseId()));
+        keys.add(new LookupKey(Kind.PART, it.arrayOid()));
+        it.type()
+            .base()
+            .rowTypeTables()
+            .forEach(id -> keys.add(new LookupKey(Kind.ROW_TYPE_IN_TYPE, id)));
+        DomainType domain = it.type().domain();
+        if (domain != null) {
+          domain.checks().forEach(check -> addName(keys, it, check.name()));
+        }
+      }
       case SequenceDescriptor it -> keys.add(new LookupKey(Kind.OWNED_SEQUENCE, it.ownerTableId()));
       case TableDescriptor table -> {
         for (IndexDescriptor index : table.allIndexes()) {
-          if (index.isDeferrableKey()) {
-            keys.add(new LookupKey(Kind.FOREIGN_KEY, index.oid()));
-          }
+          addPart(keys, table, index.oid(), index.name());
           if (!isNameless(index, table)) {
             keys.add(new LookupKey(Kind.INDEX_NAME, table.schemaId(), index.name()));
           }
@@ -95,11 +128,28 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
         table.rowTypeTables().forEach(id -> keys.add(new LookupKey(Kind.ROW_TYPE_USER, id)));
         for (ForeignKey key : table.foreignKeys()) {
           keys.add(new LookupKey(Kind.REFERENCING, key.referencedTableId()));
-          keys.add(new LookupKey(Kind.FOREIGN_KEY, key.oid()));
+          addPart(keys, table, key.oid(), key.name());
+        }
+        table.checks().forEach(it -> addName(keys, table, it.name()));
+        table.triggers().list().forEach(it -> addPart(keys, table, it.oid(), it.name()));
+        for (Policy policy : table.properties().security().policies()) {
+          addPart(keys, table, policy.id(), policy.name());
+        }
+        if (table.partitioning().boundingId() != 0) {
+          keys.add(new LookupKey(Kind.PARTITION, table.partitioning().boundingId()));
         }
       }
     }
     return keys;
+  }
+
+  private static void addPart(Set<LookupKey> keys, Relation owner, long oid, String name) {
+    keys.add(new LookupKey(Kind.PART, oid));
+    addName(keys, owner, name);
+  }
+
+  private static void addName(Set<LookupKey> keys, Relation owner, String name) {
+    keys.add(new LookupKey(Kind.ANY_NAME, owner.databaseId(), stem(name)));
   }
 
   /// The index of an implicit key, and one that is being dropped, have placeholders for names,

@@ -1,6 +1,7 @@
 package io.massifdb.catalog;
 
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -9,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A name can have several ids, as in the middle of a change that swaps two names.
 final class Lookups {
-  static final Lookups EMPTY = new Lookups(PersistentMap.empty(Entry::hash));
+  static final Lookups EMPTY = new Lookups(PersistentMap.empty(Entry::hash), 0);
 
   private final PersistentMap<Entry, Long> entries;
+  private final int relationCount;
 
   private record Entry(LookupKey key, long id) implements Comparable<Entry> {
     /// Includes the id, which no client chooses, so that chosen names cannot unbalance the map.
@@ -26,7 +28,8 @@ final class Lookups {
     }
   }
 
-  private Lookups(PersistentMap<Entry, Long> entries) {
+  private Lookups(PersistentMap<Entry, Long> entries, int relationCount) {
+    this.relationCount = relationCount;
     this.entries = entries;
   }
 
@@ -42,7 +45,12 @@ final class Lookups {
     for (LookupKey key : old) {
       changed = changed.without(new Entry(key, id));
     }
-    return new Lookups(changed);
+    int added = (after instanceof Relation ? 1 : 0) - (before instanceof Relation ? 1 : 0);
+    return new Lookups(changed, relationCount + added);
+  }
+
+  int relationCount() {
+    return relationCount;
   }
 
   /// In ascending order.
@@ -52,10 +60,18 @@ final class Lookups {
 
   /// Under any name, in ascending order.
   List<Long> ids(LookupKey.Kind kind, long scope) {
+    return idsByPrefix(new LookupKey(kind, scope));
+  }
+
+  /// Under the names that begin with the key's, in ascending order.
+  List<Long> idsByPrefix(LookupKey prefix) {
     List<Long> ids =
         entries.valuesFrom(
-            new Entry(new LookupKey(kind, scope), Long.MIN_VALUE),
-            it -> it.key().kind() == kind && it.key().scope() == scope);
+            new Entry(prefix, Long.MIN_VALUE),
+            it ->
+                it.key().kind() == prefix.kind()
+                    && it.key().scope() == prefix.scope()
+                    && it.key().name().startsWith(prefix.name()));
     ids.sort(null);
     return ids;
   }

@@ -53,6 +53,15 @@ final class PersistentMap<K extends Comparable<K>, V> {
     return null;
   }
 
+  /// Null if the map is empty.
+  @Nullable K lastKey() {
+    K last = null;
+    for (Node<K, V> node = root; node != null; node = node.right) {
+      last = node.key;
+    }
+    return last;
+  }
+
   PersistentMap<K, V> with(K key, V value) {
     Node<K, V> leaf = new Node<>(key, value, mix(hash.applyAsLong(key)), null, null);
     return new PersistentMap<>(hash, insert(root, leaf));

@@ -43,6 +43,13 @@ public final class CatalogDependencies {
       }
     }
 
+    record RoughSize() implements Question {
+      @Override
+      public Optional<?> ask(CatalogSnapshot catalog) {
+        return Optional.of(catalog.roughSize());
+      }
+    }
+
     record SchemaNamed(long databaseId, String name) implements Question {
       @Override
       public Optional<?> ask(CatalogSnapshot catalog) {

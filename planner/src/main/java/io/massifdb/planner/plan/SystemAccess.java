@@ -1,16 +1,39 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.sqlfrontend.system.SystemKey;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which rows of a system table a scan has to build. The filter above tests them again.
+/// Which rows of a system table a scan has to deliver. The filter above tests them again.
 ///
-/// @param relation the oid of the only relation whose rows pass the filter above; null for any
+/// @param lookup null for all rows
 /// @param rows how many rows the scan is expected to deliver
 /// @param cost of one run, in the unit of the planner's costs
-public record SystemAccess(@Nullable Expression relation, double rows, double cost) {
+public record SystemAccess(@Nullable Lookup lookup, double rows, double cost) {
+  /// How the operands of a [Lookup] give the values of its key.
+  public enum Match {
+    /// Each operand is a value.
+    EQUAL,
+    /// The operand is an array of values.
+    ANY_ELEMENT,
+    /// The operand is a pattern of LIKE.
+    LIKE,
+    /// The operand is a regular expression.
+    REGEX
+  }
+
+  /// A read through an access path.
+  ///
+  /// @param operands without columns; they may hold parameters and correlations
+  public record Lookup(SystemKey key, Match match, List<Expression> operands) {
+    public Lookup {
+      operands = List.copyOf(operands);
+    }
+  }
+
   /// What EXPLAIN prints after the name of the table.
   public String describe() {
-    return "";
+    return lookup == null ? "" : " by " + lookup.key().column();
   }
 }

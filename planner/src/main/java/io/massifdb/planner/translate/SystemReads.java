@@ -2,18 +2,35 @@ package io.massifdb.planner.translate;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
 import io.massifdb.planner.plan.SystemAccess;
+import io.massifdb.planner.plan.SystemAccess.Lookup;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /// Plans the read of a system table.
 final class SystemReads {
+  /// What it costs to open a scan and find its rows in memory.
+  private static final double OPEN = 10;
+
+  /// What a row costs: its values are boxed, and now and then it has to be built.
+  private static final double ROW = 4;
+
+  /// The names that a pattern is expected to match.
+  private static final double NAMES_LIKE = 3;
+
+  /// The length of an array that is not known yet.
+  private static final double ELEMENTS = 10;
+
   private SystemReads() {}
 
   static Piece of(
@@ -29,13 +46,48 @@ final class SystemReads {
       columns.add(
           new OutputColumn(table.columns().get(column).name(), table.columns().get(column).type()));
     }
-    PhysicalPlan plan =
-        new SystemTableScan(
-            columns,
-            table.schema(),
-            table.name(),
-            List.copyOf(needed),
-            new SystemAccess(RelationOids.of(table, conditions), 100, 100));
-    return RelTranslator.filtered(new Piece(plan, positions, 100), conditions);
+    int objects = table.keys().isEmpty() ? 0 : catalog.roughSize();
+    SystemAccess best = access(null, table.expectedRows(objects));
+    List<Expression> others = conditions;
+    for (SystemKey key : table.keys()) {
+      for (Expression condition : conditions) {
+        Lookup lookup = new SystemLookups(table, key).of(condition);
+        if (lookup == null) {
+          continue;
+        }
+        double rows =
+            Math.min(
+                values(lookup) * table.expectedRows(objects, key), table.expectedRows(objects));
+        if (best.lookup() == null || rows < best.rows()) {
+          best = access(lookup, rows);
+          others = Each.filter(conditions, it -> !it.equals(condition));
+        }
+      }
+    }
+    PhysicalPlan scan =
+        new SystemTableScan(columns, table.schema(), table.name(), List.copyOf(needed), best);
+    Piece all = new Piece(scan, positions, best.rows());
+    // The estimate of the scan already accounts for the condition on its key.
+    return new Piece(
+        RelTranslator.filtered(all, conditions).plan(),
+        positions,
+        RelTranslator.filtered(all, others).rows());
+  }
+
+  private static SystemAccess access(@Nullable Lookup lookup, double rows) {
+    return new SystemAccess(lookup, rows, OPEN + rows * ROW);
+  }
+
+  /// How many values of its key a lookup is expected to ask for.
+  private static double values(Lookup lookup) {
+    Expression first = lookup.operands().getFirst();
+    return switch (lookup.match()) {
+      case EQUAL, REGEX -> lookup.operands().size();
+      case LIKE -> NAMES_LIKE;
+      case ANY_ELEMENT ->
+          first instanceof Expression.Constant(ArrayValue array, _)
+              ? Math.max(1, array.size())
+              : ELEMENTS;
+    };
   }
 }

@@ -251,7 +251,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public CatalogFunctionPort catalog() {
-    // Kept, or a function that is called for each relation would list them all each time.
+    // Kept, because a query calls such a function for each of its rows.
     SystemContext context = resources.systemContext();
     CatalogFunctionImplementations functions = catalogFunctions;
     if (functions == null || !functions.isFor(context)) {

@@ -19,6 +19,8 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.BindContext;
@@ -27,17 +29,15 @@ import io.massifdb.sqlfrontend.deparse.Style;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The database of a [SystemContext] as PostgreSQL's catalog would describe it: schemas, relations
-/// and owners by oid, system tables among them. What the catalog cannot look up is gathered when
-/// first asked for, and then kept; confined to one statement.
+/// and owners by oid, system tables among them. Only the methods that return all objects of a kind
+/// take time that grows with the schema. Immutable.
 public final class DatabaseView {
   public static final long BOOTSTRAP_ROLE = 10;
   static final Owner SYSTEM_OWNER = Owner.named("postgres");
@@ -45,7 +45,7 @@ public final class DatabaseView {
   /// A schema, from a descriptor or part of the program.
   public record SchemaView(long oid, String name, Owner owner) {}
 
-  private static final List<SchemaView> SYSTEM_SCHEMAS =
+  static final List<SchemaView> SYSTEM_SCHEMAS =
       List.of(
           new SchemaView(SystemSchemas.PG_CATALOG_OID, SystemSchemas.PG_CATALOG, SYSTEM_OWNER),
           new SchemaView(
@@ -53,33 +53,54 @@ public final class DatabaseView {
           new SchemaView(
               SystemSchemas.MASSIF_INTERNAL_OID, SystemSchemas.MASSIF_INTERNAL, SYSTEM_OWNER));
 
-  private static final Map<Long, RelationView> SYSTEM_RELATIONS = systemRelations();
-
-  private final SystemContext context;
-  private final Map<Long, RelationView> byOid = new LinkedHashMap<>();
-  private final Map<Long, ConstraintView> constraints = new HashMap<>();
-  private final Map<Long, TableDescriptor> byTrigger = new HashMap<>();
+  private final CatalogSnapshot catalog;
+  private final long id;
+  private final @Nullable SystemContext context;
 
   public DatabaseView(SystemContext context) {
+    this.catalog = context.catalog();
+    this.id = context.databaseId();
     this.context = context;
   }
 
+  /// Without a session, for what all sessions share.
+  DatabaseView(CatalogSnapshot catalog, long id) {
+    this.catalog = catalog;
+    this.id = id;
+    this.context = null;
+  }
+
+  public long id() {
+    return id;
+  }
+
   public SystemContext context() {
+    if (context == null) {
+      throw new AssertionError("what all sessions share must not depend on one of them");
+    }
     return context;
   }
 
   public CatalogSnapshot catalog() {
-    return context.catalog();
+    return catalog;
   }
 
   public SystemState state() {
-    return context.state();
+    return context().state();
+  }
+
+  private DatabaseCache cache() {
+    return DatabaseCache.of(catalog, id);
+  }
+
+  /// The extensions that tables and views depend on. The first call for a snapshot visits them all.
+  public Set<Extension> extensionsInUse() {
+    return cache().extensionsInUse();
   }
 
   /// Prints definitions for the session.
   public Deparser deparser() {
-    return new Deparser(
-        BindContext.of(catalog(), context.databaseId(), context.searchPath()), state().values());
+    return new Deparser(BindContext.of(catalog(), id, context().searchPath()), state().values());
   }
 
   /// As PostgreSQL shows it; null for null.
@@ -88,7 +109,7 @@ public final class DatabaseView {
   }
 
   public CatalogCollations collations() {
-    return new CatalogCollations(catalog(), context.databaseId());
+    return new CatalogCollations(catalog(), id);
   }
 
   public String name() {
@@ -96,32 +117,63 @@ public final class DatabaseView {
   }
 
   public Optional<DatabaseDescriptor> descriptor() {
-    return catalog().database(context.databaseId());
+    return catalog().database(id);
   }
 
   public List<SchemaView> schemas() {
     List<SchemaView> schemas = new ArrayList<>(SYSTEM_SCHEMAS);
-    for (SchemaDescriptor schema : catalog().schemas(context.databaseId())) {
-      schemas.add(new SchemaView(schema.id(), schema.name(), schema.owner()));
+    for (SchemaDescriptor schema : catalog().schemas(id)) {
+      schemas.add(view(schema));
     }
     return schemas;
   }
 
   public Optional<SchemaView> schema(String name) {
-    return schemas().stream().filter(schema -> schema.name().equals(name)).findFirst();
+    for (SchemaView schema : SYSTEM_SCHEMAS) {
+      if (schema.name().equals(name)) {
+        return Optional.of(schema);
+      }
+    }
+    return catalog.schema(id, name).map(DatabaseView::view);
+  }
+
+  public Optional<SchemaView> schema(long oid) {
+    for (SchemaView schema : SYSTEM_SCHEMAS) {
+      if (schema.oid() == oid) {
+        return Optional.of(schema);
+      }
+    }
+    return catalog.schema(oid).filter(it -> it.databaseId() == id).map(DatabaseView::view);
+  }
+
+  private static SchemaView view(SchemaDescriptor schema) {
+    return new SchemaView(schema.id(), schema.name(), schema.owner());
   }
 
   public String schemaName(long oid) {
-    return SYSTEM_SCHEMAS.stream()
-        .filter(schema -> schema.oid() == oid)
-        .map(SchemaView::name)
-        .findFirst()
-        .or(() ->
-            catalog()
-                .schema(oid)
-                .filter(it -> it.databaseId() == context.databaseId())
-                .map(SchemaDescriptor::name))
-        .orElse("");
+    return schema(oid).map(SchemaView::name).orElse("");
+  }
+
+  /// The users' objects that have this oid, or may have a part with it: an index, a constraint, a
+  /// default, a rule, a trigger, a policy, the type of their arrays.
+  public List<Relation> owners(long oid) {
+    List<Relation> owners = new ArrayList<>(catalog.ownersOfPart(oid));
+    catalog.relation(oid).ifPresent(owners::add);
+    long table = RowType.tableOf((int) oid);
+    if (table != oid) {
+      catalog.table(table).ifPresent(owners::add);
+    }
+    SyntheticOids.owners(oid, catalog.highestRelationId())
+        .forEach(owner -> catalog.relation(owner).ifPresent(owners::add));
+    owners.removeIf(it -> it.databaseId() != id);
+    return owners;
+  }
+
+  /// The tables and views among the [#owners].
+  public Stream<TableDescriptor> owningTables(long oid) {
+    return owners(oid).stream()
+        .filter(TableDescriptor.class::isInstance)
+        .map(TableDescriptor.class::cast);
   }
 
   /// The oid of a role, the bootstrap one's where there is no role of this name.
@@ -134,11 +186,11 @@ public final class DatabaseView {
   }
 
   public List<TableDescriptor> tables() {
-    return catalog().tables(context.databaseId());
+    return catalog().tables(id);
   }
 
   public List<SequenceDescriptor> sequences() {
-    return catalog().sequences(context.databaseId());
+    return catalog().sequences(id);
   }
 
   /// Whether the sequence belongs to an identity column, not to a serial one.
@@ -150,25 +202,16 @@ public final class DatabaseView {
   }
 
   public List<TypeDescriptor> types() {
-    return catalog().types(context.databaseId());
+    return catalog().types(id);
   }
 
-  /// Everything of users that `pg_type` lists: their types and the row types of their tables.
-  public List<TypeDescriptor> typesAndRowTypes() {
-    List<TypeDescriptor> all = new ArrayList<>(types());
-    tables().forEach(table -> all.add(rowType(table)));
-    return all;
-  }
-
-  /// The one of [#typesAndRowTypes] that has this oid, or whose array has.
+  /// The user's type, or the row type of a table, that has this oid, or whose array has.
   public Optional<TypeDescriptor> type(long oid) {
-    return types().stream()
-        .filter(type -> type.id() == oid || type.arrayOid() == oid)
-        .findFirst()
+    return CatalogTypes.descriptor(oid, catalog, id)
         .or(() -> table(RowType.tableOf((int) oid)).map(DatabaseView::rowType));
   }
 
-  private static TypeDescriptor rowType(TableDescriptor table) {
+  public static TypeDescriptor rowType(TableDescriptor table) {
     RowType row = CatalogTypes.rowType(table);
     return new TypeDescriptor(
         table.id(),
@@ -190,10 +233,6 @@ public final class DatabaseView {
     return indexes;
   }
 
-  public List<TableIndex> indexes() {
-    return tables().stream().flatMap(table -> indexes(table).stream()).toList();
-  }
-
   public Optional<TableIndex> index(long oid) {
     RelationView relation = relation(oid).orElse(null);
     IndexDescriptor index = relation == null ? null : relation.index();
@@ -205,35 +244,48 @@ public final class DatabaseView {
   }
 
   public Optional<TableDescriptor> table(long oid) {
-    return catalog().table(oid).filter(table -> table.databaseId() == context.databaseId());
+    return catalog().table(oid).filter(table -> table.databaseId() == id);
   }
 
   /// Everything that `pg_class` lists.
-  public Collection<RelationView> relations() {
-    if (byOid.isEmpty()) {
-      byOid.putAll(SYSTEM_RELATIONS);
-      for (TableDescriptor table : tables()) {
-        gather(view(table));
-        indexes(table).forEach(index -> gather(view(index)));
-      }
-      sequences().forEach(sequence -> gather(view(sequence)));
-      types().forEach(type -> view(type).ifPresent(this::gather));
-    }
-    return byOid.values();
+  public List<RelationView> relations() {
+    List<RelationView> all = new ArrayList<>(SystemRelations.all());
+    Stream.of(tables(), sequences(), types())
+        .<Relation>flatMap(List::stream)
+        .forEach(it -> addWithIndexes(it, all));
+    return all;
   }
 
-  private void gather(RelationView relation) {
-    byOid.put(relation.oid(), relation);
+  /// The relation of this id, and the indexes of a table. An index has no id of its own.
+  public List<RelationView> relationsOf(long objectId) {
+    List<RelationView> found = new ArrayList<>();
+    Optional.ofNullable(SystemRelations.of(objectId)).ifPresent(found::add);
+    catalog
+        .relation(objectId)
+        .filter(it -> it.databaseId() == id)
+        .ifPresent(it -> addWithIndexes(it, found));
+    return found;
+  }
+
+  private void addWithIndexes(Relation relation, List<RelationView> found) {
+    listed(relation).ifPresent(found::add);
+    if (relation instanceof TableDescriptor table) {
+      indexes(table).forEach(index -> found.add(listed(index)));
+    }
   }
 
   /// Empty for what `pg_class` does not list.
   private Optional<RelationView> listed(Relation relation) {
     return switch (relation) {
-      case TableDescriptor table -> Optional.of(view(table));
+      case TableDescriptor table -> Optional.of(cache().relation(table.id(), () -> view(table)));
       case SequenceDescriptor sequence -> Optional.of(view(sequence));
       case TypeDescriptor type -> view(type);
       case RoutineDescriptor _ -> Optional.empty();
     };
+  }
+
+  private RelationView listed(TableIndex index) {
+    return cache().relation(index.index().oid(), () -> view(index));
   }
 
   private Optional<RelationView> view(TypeDescriptor type) {
@@ -258,46 +310,38 @@ public final class DatabaseView {
             null));
   }
 
-  /// The tables and views, system ones included.
-  public List<RelationView> tablesAndViews() {
-    return relations().stream().filter(RelationView::hasColumnsOfItsOwn).toList();
-  }
-
   public Optional<RelationView> relation(long oid) {
-    Relation stored = byOid.isEmpty() ? catalog().relation(oid).orElse(null) : null;
-    if (stored != null && stored.databaseId() == context.databaseId()) {
+    Relation stored = catalog.relation(oid).orElse(null);
+    if (stored != null && stored.databaseId() == id) {
       return listed(stored);
     }
-    if (!SYSTEM_RELATIONS.containsKey(oid)) {
-      relations();
-    }
-    return Optional.ofNullable(byOid.getOrDefault(oid, SYSTEM_RELATIONS.get(oid)));
+    return owningTables(oid)
+        .flatMap(table -> indexes(table).stream())
+        .filter(it -> it.index().oid() == oid)
+        .findFirst()
+        .map(this::listed)
+        .or(() -> Optional.ofNullable(SystemRelations.of(oid)));
   }
 
   public Optional<ConstraintView> constraint(long oid) {
-    if (constraints.isEmpty()) {
-      for (TableDescriptor table : tables()) {
-        ConstraintView.of(table).forEach(it -> constraints.putIfAbsent(it.oid(), it));
-      }
-    }
-    return Optional.ofNullable(constraints.get(oid));
+    return owningTables(oid)
+        .flatMap(table -> ConstraintView.of(table).stream())
+        .filter(it -> it.oid() == oid)
+        .findFirst();
   }
 
   public Optional<TableDescriptor> tableOfTrigger(long oid) {
-    if (byTrigger.isEmpty()) {
-      for (TableDescriptor table : tables()) {
-        table.triggers().list().forEach(it -> byTrigger.put(it.oid(), table));
-      }
-    }
-    return Optional.ofNullable(byTrigger.get(oid));
+    return owningTables(oid)
+        .filter(table -> Each.any(table.triggers().list(), it -> it.oid() == oid))
+        .findFirst();
   }
 
   public Optional<RelationView> relation(String schema, String name) {
     return SystemTables.standard()
         .find(schema, name)
-        .map(it -> SYSTEM_RELATIONS.get((long) it.oid()))
-        .or(() -> catalog().relation(context.databaseId(), schema, name).flatMap(this::listed))
-        .or(() -> catalog().schema(context.databaseId(), schema).flatMap(it -> index(it, name)));
+        .map(it -> SystemRelations.of(it.oid()))
+        .or(() -> catalog().relation(id, schema, name).flatMap(this::listed))
+        .or(() -> catalog().schema(id, schema).flatMap(it -> index(it, name)));
   }
 
   private Optional<RelationView> index(SchemaDescriptor schema, String name) {
@@ -305,7 +349,7 @@ public final class DatabaseView {
         .flatMap(table -> indexes(table).stream())
         .filter(it -> it.index().name().equals(name))
         .findFirst()
-        .map(this::view);
+        .map(this::listed);
   }
 
   /// The relation that this name means without a schema, by the search path.
@@ -315,7 +359,7 @@ public final class DatabaseView {
   }
 
   public SearchOrder order() {
-    return new SearchOrder(catalog(), context.databaseId(), context.searchPath());
+    return new SearchOrder(catalog(), id, context().searchPath());
   }
 
   /// The user's type that this name means without a schema.
@@ -325,39 +369,7 @@ public final class DatabaseView {
 
   /// The search path with pg_catalog, which comes first unless the path names it.
   public List<String> searchPath() {
-    return CatalogNames.withImplicit(context.searchPath());
-  }
-
-  private static Map<Long, RelationView> systemRelations() {
-    Map<Long, RelationView> all = new LinkedHashMap<>();
-    SystemTables.standard()
-        .all()
-        .forEach(table -> all.put((long) table.oid(), systemRelation(table)));
-    return all;
-  }
-
-  private static RelationView systemRelation(SystemTable table) {
-    List<Attribute> attributes = new ArrayList<>();
-    for (SystemColumn column : table.columns()) {
-      attributes.add(
-          new Attribute(attributes.size() + 1, column.name(), column.type(), !column.nullable()));
-    }
-    long schemaId =
-        SYSTEM_SCHEMAS.stream()
-            .filter(schema -> schema.name().equals(table.schema()))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError("unknown schema " + table.schema()))
-            .oid();
-    return new RelationView(
-        table.oid(),
-        schemaId,
-        table.schema(),
-        table.name(),
-        table.isView() ? Kind.VIEW : Kind.TABLE,
-        SYSTEM_OWNER,
-        attributes,
-        null,
-        null);
+    return CatalogNames.withImplicit(context().searchPath());
   }
 
   private RelationView view(TableDescriptor table) {

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.system;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
 import java.util.ArrayList;
@@ -15,11 +16,12 @@ public record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check c
     return new Definition(type, Definition.Kind.DOMAIN_CHECK, place, check.sql());
   }
 
-  public static List<DomainConstraint> of(DatabaseView database) {
+  /// Those of the domains among these objects.
+  public static List<DomainConstraint> of(List<? extends Relation> owners, DatabaseView database) {
     List<DomainConstraint> constraints = new ArrayList<>();
-    for (TypeDescriptor type : database.types()) {
-      DomainType domain = type.type().domain();
-      if (domain != null) {
+    for (Relation owner : owners) {
+      if (owner instanceof TypeDescriptor type && type.isDomain()) {
+        DomainType domain = requireNonNull(type.type().domain());
         for (DomainType.Check check : type.ownChecks(database.catalog())) {
           long oid = SyntheticOids.of(type.id(), domain.checks().indexOf(check));
           constraints.add(new DomainConstraint(oid, type, check));

@@ -45,6 +45,11 @@ public final class FunctionCatalog {
   private static final Map<Long, Entry> POSTGRES = postgresFunctions();
   private static final Map<Long, Entry> ENTRIES = entries();
   private static final List<OperatorEntry> OPERATORS = operatorEntries();
+  private static final Map<Long, OperatorEntry> OPERATORS_BY_OID =
+      OPERATORS.stream().collect(Collectors.toMap(OperatorEntry::oid, it -> it));
+  private static final Map<String, List<Entry>> BY_NAME =
+      Stream.concat(ENTRIES.values().stream(), POSTGRES.values().stream())
+          .collect(Collectors.groupingBy(Entry::name, Collectors.toUnmodifiableList()));
 
   private FunctionCatalog() {}
 
@@ -57,15 +62,17 @@ public final class FunctionCatalog {
     return OPERATORS;
   }
 
+  public static @Nullable OperatorEntry operator(long oid) {
+    return OPERATORS_BY_OID.get(oid);
+  }
+
   public static @Nullable Entry function(long oid) {
     Entry own = ENTRIES.get(oid);
     return own == null ? POSTGRES.get(oid) : own;
   }
 
   public static List<Entry> named(String name) {
-    return Stream.concat(ENTRIES.values().stream(), POSTGRES.values().stream())
-        .filter(entry -> entry.name().equals(name))
-        .toList();
+    return BY_NAME.getOrDefault(name, List.of());
   }
 
   /// Whether PostgreSQL or the library has more than one function of this name.

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// A system table whose oid and columns stand in `columns.txt`; a subclass says what its rows are.
 public abstract class ListedTable implements SystemTable {
   private final ColumnLists.Definition definition;
+  private final RowSet.Layout layout;
+  private final List<Integer> allOrdinals;
 
   /// A table of `pg_catalog`.
   public ListedTable(String name) {
@@ -16,6 +18,8 @@ public abstract class ListedTable implements SystemTable {
 
   public ListedTable(String schema, String name) {
     this.definition = ColumnLists.of(schema, name);
+    this.layout = new RowSet.Layout(name, definition.columns());
+    this.allOrdinals = IntStream.range(0, definition.columns().size()).boxed().toList();
   }
 
   @Override
@@ -50,23 +54,27 @@ public abstract class ListedTable implements SystemTable {
 
   @Override
   public final List<List<@Nullable Object>> rows(SystemContext context) {
-    return rows(context, IntStream.range(0, columns().size()).boxed().toList());
+    return rows(context, allOrdinals());
   }
 
   @Override
-  public final List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
-    return filled(new RowSet(name(), columns(), ordinals, null), context);
-  }
-
-  @Override
-  public final List<List<@Nullable Object>> rowsOf(
-      long relation, SystemContext context, List<Integer> ordinals) {
-    return filled(new RowSet(name(), columns(), ordinals, relation), context);
-  }
-
-  private List<List<@Nullable Object>> filled(RowSet rows, SystemContext context) {
+  public List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
+    RowSet rows = rowSet(ordinals, RowSet.EVERYTHING);
     fill(rows, new DatabaseView(context));
     return rows.rows();
+  }
+
+  /// The position of a column, from 0.
+  public final int ordinal(String column) {
+    return layout.ordinal(column);
+  }
+
+  final List<Integer> allOrdinals() {
+    return allOrdinals;
+  }
+
+  final RowSet rowSet(List<Integer> ordinals, long object) {
+    return new RowSet(layout, ordinals, object);
   }
 
   /// Adds the rows.

@@ -19,7 +19,7 @@ final class MassifStorageKeys extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     CatalogSnapshot catalog = database.catalog();
-    for (TableDescriptor table : catalog.tables(database.context().databaseId())) {
+    for (TableDescriptor table : catalog.tables(database.id())) {
       String schema = catalog.schema(table.schemaId()).orElseThrow().name();
       if (!table.isView() && !table.isPartitioned() && !CatalogNames.isTemporary(schema)) {
         rows.add()

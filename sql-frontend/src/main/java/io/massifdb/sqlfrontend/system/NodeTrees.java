@@ -50,7 +50,7 @@ public final class NodeTrees {
                     .ifPresent(sql -> found.add(PublishedTable.filter(table, sql))));
       }
       database.catalog().relation(Long.parseLong(node.group(2))).stream()
-          .filter(owner -> owner.databaseId() == database.context().databaseId())
+          .filter(owner -> owner.databaseId() == database.id())
           .flatMap(owner -> Definition.of(owner).stream())
           .filter(it ->
               it.kind().name().equals(node.group(1))

@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.system;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A computed table of `pg_catalog` or `information_schema`. Implementations are stateless.
+/// A computed table of `pg_catalog` or `information_schema`. Implementations are thread-safe.
 public interface SystemTable {
   /// `pg_catalog` or `information_schema`.
   String schema();
@@ -19,21 +19,32 @@ public interface SystemTable {
   /// objects of the class that module `expression` prescribes for each type; null is SQL's NULL.
   List<List<@Nullable Object>> rows(SystemContext context);
 
-  /// The same for a caller that reads only these columns; others that are dear may be left NULL.
+  /// The same for a caller that reads only these columns; the others hold anything. The caller must
+  /// not change the rows.
   default List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
     return rows(context);
   }
 
-  /// The column with the oid of the relation that a row is about, if [#rowsOf] can use it.
-  default @Nullable String relationColumn() {
-    return null;
+  /// The same for a caller that needs only the rows with these values in one of the [#keys].
+  default List<List<@Nullable Object>> rows(
+      SystemContext context, List<Integer> ordinals, SystemKey key, KeyValues values) {
+    return rows(context, ordinals);
   }
 
-  /// The same for a caller that needs only the rows with this oid in the [#relationColumn]. Tools
-  /// ask so for each table in turn.
-  default List<List<@Nullable Object>> rowsOf(
-      long relation, SystemContext context, List<Integer> ordinals) {
-    return rows(context, ordinals);
+  /// The access paths. Of two that promise equally few rows, the planner takes the first.
+  default List<SystemKey> keys() {
+    return List.of();
+  }
+
+  /// A guess at the number of rows in a database with so many tables, views, sequences, types and
+  /// routines.
+  default double expectedRows(int objects) {
+    return 100;
+  }
+
+  /// A guess at the number of rows that have one value of a key.
+  default double expectedRows(int objects, SystemKey key) {
+    return expectedRows(objects);
   }
 
   /// Whether a name without schema means a user's relation on the search path rather than this one.

@@ -10,7 +10,6 @@ import io.massifdb.expression.type.UserType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// What `pg_type` and `pg_opclass` say of a type, for the tables that repeat it.
@@ -124,7 +123,7 @@ public final class TypeCatalog {
 
   public static String operatorClassName(SqlType type) {
     Long oid = operatorClass(type);
-    int name = ordinal(OPERATOR_CLASSES, "opcname");
+    int name = OPERATOR_CLASSES.ordinal("opcname");
     return OPERATOR_CLASSES.content().stream()
         .filter(row -> oid.equals(row.getFirst()))
         .map(row -> String.valueOf(row.get(name)))
@@ -132,20 +131,13 @@ public final class TypeCatalog {
         .orElse("");
   }
 
-  public static int ordinal(FixedTable table, String column) {
-    return IntStream.range(0, table.columns().size())
-        .filter(i -> table.columns().get(i).name().equals(column))
-        .findFirst()
-        .orElseThrow(() -> new AssertionError(table.name() + " has no column " + column));
-  }
-
   private static Map<Long, PgType> types() {
-    int length = ordinal(TYPES, "typlen");
-    int byValue = ordinal(TYPES, "typbyval");
-    int category = ordinal(TYPES, "typcategory");
-    int alignment = ordinal(TYPES, "typalign");
-    int storage = ordinal(TYPES, "typstorage");
-    int collation = ordinal(TYPES, "typcollation");
+    int length = TYPES.ordinal("typlen");
+    int byValue = TYPES.ordinal("typbyval");
+    int category = TYPES.ordinal("typcategory");
+    int alignment = TYPES.ordinal("typalign");
+    int storage = TYPES.ordinal("typstorage");
+    int collation = TYPES.ordinal("typcollation");
     Map<Long, PgType> types = new LinkedHashMap<>();
     for (List<@Nullable Object> row : TYPES.content()) {
       PgType type =
@@ -164,8 +156,8 @@ public final class TypeCatalog {
   }
 
   private static Map<Long, Long> defaultClasses() {
-    int type = ordinal(OPERATOR_CLASSES, "opcintype");
-    int isDefault = ordinal(OPERATOR_CLASSES, "opcdefault");
+    int type = OPERATOR_CLASSES.ordinal("opcintype");
+    int isDefault = OPERATOR_CLASSES.ordinal("opcdefault");
     Map<Long, Long> classes = new LinkedHashMap<>();
     for (List<@Nullable Object> row : OPERATOR_CLASSES.content()) {
       if (Boolean.TRUE.equals(row.get(isDefault))) {

@@ -3,15 +3,22 @@ package io.massifdb.execution.operator.scan;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
+import io.massifdb.planner.plan.SystemAccess.Lookup;
+import io.massifdb.sqlfrontend.system.KeyValues;
 import io.massifdb.sqlfrontend.system.SequenceRow;
 import io.massifdb.sqlfrontend.system.SystemTable;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a table of the catalogue.
@@ -21,6 +28,7 @@ public final class SystemTableOperator implements Operator {
   private final EvaluationContext scope;
   private List<List<@Nullable Object>> rows = List.of();
   private @Nullable List<List<@Nullable Object>> all;
+  private List<CompiledExpression> operands = List.of();
   private int next;
 
   public SystemTableOperator(
@@ -34,8 +42,10 @@ public final class SystemTableOperator implements Operator {
   public void open() {
     next = 0;
     SystemTable table = table();
-    if (relation() instanceof Long oid) {
-      rows = table.rowsOf(oid, context.system().get(), plan.ordinals());
+    Lookup lookup = plan.access().lookup();
+    KeyValues values = lookup == null ? null : values(lookup);
+    if (lookup != null && values != null) {
+      rows = table.rows(context.system().get(), plan.ordinals(), lookup.key(), values);
       return;
     }
     // A correlated sub-query opens it for each outer row. Only a sequence moves meanwhile.
@@ -53,17 +63,39 @@ public final class SystemTableOperator implements Operator {
         .orElseThrow(() -> new AssertionError("no system table " + plan.table()));
   }
 
-  private @Nullable Object relation() {
-    Expression relation = plan.access().relation();
+  /// Null if the scan has to deliver all rows.
+  private @Nullable KeyValues values(Lookup lookup) {
+    Set<Object> values = new HashSet<>();
     try {
-      return relation == null ? null : Evaluator.evaluateConstant(relation, scope);
+      if (operands.isEmpty()) {
+        operands = Each.map(lookup.operands(), Evaluator::compile);
+      }
+      for (CompiledExpression operand : operands) {
+        Object value = operand.evaluate(new Batch(1), scope).get(0);
+        if (value instanceof ArrayValue array) {
+          array.values().stream().filter(Objects::nonNull).forEach(values::add);
+        } else if (value != null) {
+          values.add(value);
+        }
+      }
     } catch (SqlException _) {
-      return null; // the filter raises it again, unless an earlier condition guards it
+      return null; // The filter raises it again, unless an earlier condition guards it.
     }
+    if (values.isEmpty()) {
+      return new KeyValues.OneOf(values);
+    }
+    return switch (lookup.match()) {
+      case EQUAL, ANY_ELEMENT -> new KeyValues.OneOf(values);
+      case LIKE -> KeyValues.like((String) values.iterator().next());
+      case REGEX -> KeyValues.matching((String) values.iterator().next());
+    };
   }
 
   @Override
   public @Nullable Batch next() {
+    if (next >= rows.size()) {
+      return null;
+    }
     BatchBuilder builder = new BatchBuilder(plan.types());
     int width = plan.ordinals().size();
     while (next < rows.size() && !builder.isFull()) {

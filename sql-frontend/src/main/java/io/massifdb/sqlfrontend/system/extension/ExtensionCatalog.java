@@ -17,7 +17,6 @@ import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.dependency.DependencyGraph;
 import io.massifdb.sqlfrontend.dependency.Referenced;
 import io.massifdb.sqlfrontend.system.AccessMethods;
 import io.massifdb.sqlfrontend.system.Address;
@@ -28,7 +27,6 @@ import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.SystemTable;
-import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgDescription;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -36,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The extensions of a database as the system tables show them. One that is in use without having
@@ -50,27 +50,35 @@ public final class ExtensionCatalog {
   private static final long DICTIONARIES = 3600;
   private static final long TEMPLATES = 3764;
 
-  private final Map<Extension, InstalledExtension> installed = new EnumMap<>(Extension.class);
+  private final Map<Extension, InstalledExtension> created = new EnumMap<>(Extension.class);
 
   private final DatabaseView database;
 
   public ExtensionCatalog(DatabaseView database) {
     this.database = database;
-    names(database).installations().extensions().forEach(it -> installed.put(it.extension(), it));
-    long fallback =
-        database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
-    for (Referenced used :
-        new DependencyGraph(database.catalog()).referencedBy(database.tables())) {
-      Extension extension = used.extension();
-      if (extension != null && !extension.isPermanent() && !installed.containsKey(extension)) {
-        installed.put(
-            extension, new InstalledExtension(extension, fallback, extension.comment(), 0));
-      }
+    names(database).installations().extensions().forEach(it -> created.put(it.extension(), it));
+  }
+
+  /// Null if the database lacks the extension. Only one that was not created needs a look at all
+  /// tables.
+  private @Nullable InstalledExtension installed(Extension extension) {
+    InstalledExtension found = created.get(extension);
+    if (found != null
+        || extension.isPermanent()
+        || !database.extensionsInUse().contains(extension)) {
+      return found;
     }
+    long schema =
+        database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
+    return new InstalledExtension(extension, schema, extension.comment(), 0);
+  }
+
+  private List<InstalledExtension> installed() {
+    return Stream.of(Extension.values()).flatMap(it -> Stream.ofNullable(installed(it))).toList();
   }
 
   public static CatalogExtensions names(DatabaseView database) {
-    return new CatalogExtensions(database.catalog(), database.context().databaseId());
+    return new CatalogExtensions(database.catalog(), database.id());
   }
 
   public static List<SystemTable> tables() {
@@ -110,7 +118,7 @@ public final class ExtensionCatalog {
     if (owner == null) {
       return SystemSchemas.PG_CATALOG_OID;
     }
-    InstalledExtension found = installed.get(owner);
+    InstalledExtension found = installed(owner);
     return found == null
         ? 0
         : found.schemaId() == 0 ? SystemSchemas.PG_CATALOG_OID : found.schemaId();
@@ -141,31 +149,43 @@ public final class ExtensionCatalog {
         .orElse(null);
   }
 
-  /// The rows of `pg_type` of the built-in types that the database has.
-  public List<List<@Nullable Object>> types() {
-    int schema = TypeCatalog.ordinal(TypeCatalog.TYPES, "typnamespace");
-    List<List<@Nullable Object>> rows = new ArrayList<>();
-    for (List<@Nullable Object> row : TypeCatalog.TYPES.content()) {
-      Extension owner = ownerOfType((Long) requireNonNull(row.getFirst()));
+  public static @Nullable Extension ownerOfFunction(long oid) {
+    return owner(requireNonNull(FunctionCatalog.function(oid)));
+  }
+
+  public static @Nullable Extension ownerOfOperator(long oid) {
+    return owner(requireNonNull(FunctionCatalog.operator(oid)));
+  }
+
+  /// Of these rows about built-in objects, those that the database has, each in its schema.
+  ///
+  /// @param rows with the object's oid in their first column
+  /// @param schemaColumn the position of the schema's oid
+  /// @param owners gives the extension that the object of an oid belongs to
+  public List<List<@Nullable Object>> placed(
+      List<List<@Nullable Object>> rows,
+      int schemaColumn,
+      LongFunction<@Nullable Extension> owners) {
+    List<List<@Nullable Object>> placed = new ArrayList<>();
+    for (List<@Nullable Object> row : rows) {
+      Extension owner = owners.apply((Long) requireNonNull(row.getFirst()));
       if (owner == null) {
-        rows.add(row);
-      } else if (installed.containsKey(owner)) {
-        rows.add(new ArrayList<>(row));
-        rows.getLast().set(schema, namespace(owner));
+        placed.add(row);
+      } else if (installed(owner) != null) {
+        placed.add(new ArrayList<>(row));
+        placed.getLast().set(schemaColumn, namespace(owner));
       }
     }
-    return rows;
+    return placed;
   }
 
   private void fillInstalled(RowSet rows) {
-    for (InstalledExtension each : installed.values()) {
+    for (InstalledExtension each : installed()) {
       Extension extension = each.extension();
       rows.add()
           .set("oid", oid(extension))
           .set("extname", extension.sqlName())
-          .set(
-              "extowner",
-              database.roleOid(each.owner(database.catalog(), database.context().databaseId())))
+          .set("extowner", database.roleOid(each.owner(database.catalog(), database.id())))
           .set("extnamespace", namespace(extension))
           .set("extrelocatable", true)
           .set("extversion", extension.version());
@@ -177,7 +197,7 @@ public final class ExtensionCatalog {
       rows.add()
           .set("name", extension.sqlName())
           .set("version", extension.version())
-          .set("installed", extension.isPermanent() || installed.containsKey(extension))
+          .set("installed", extension.isPermanent() || installed(extension) != null)
           .set("superuser", true)
           .set("trusted", true)
           .set("relocatable", !extension.isPermanent())
@@ -187,7 +207,7 @@ public final class ExtensionCatalog {
 
   private void fillAvailable(RowSet rows) {
     for (Extension extension : Extension.values()) {
-      boolean present = extension.isPermanent() || installed.containsKey(extension);
+      boolean present = extension.isPermanent() || installed(extension) != null;
       rows.add()
           .set("name", extension.sqlName())
           .set("default_version", extension.version())
@@ -198,7 +218,7 @@ public final class ExtensionCatalog {
 
   /// The rows of `pg_depend` that keep pg_dump from dumping the members one by one.
   public void addMembers(RowSet rows) {
-    if (installed.isEmpty()) {
+    if (installed().isEmpty()) {
       return;
     }
     for (TypeKind kind : TypeKind.values()) {
@@ -217,7 +237,7 @@ public final class ExtensionCatalog {
   }
 
   private void addMember(RowSet rows, long catalog, long object, @Nullable Extension owner) {
-    if (owner != null && installed.containsKey(owner)) {
+    if (owner != null && installed(owner) != null) {
       rows.add()
           .set("classid", catalog)
           .set("objid", object)

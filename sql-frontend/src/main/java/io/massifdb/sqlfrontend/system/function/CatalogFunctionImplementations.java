@@ -16,7 +16,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Dictionary;
-import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -30,6 +29,7 @@ import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
 import io.massifdb.sqlfrontend.system.SystemContext;
+import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
@@ -242,17 +242,16 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   private @Nullable String description(long object, int column, String catalog) {
-    return PgDescription.all(database).stream()
-        .filter(it -> it.object() == object && it.column() == column)
-        .filter(it ->
+    return PgDescription.of(
+        object,
+        column,
+        listedIn ->
             catalog.isEmpty()
-                || Long.valueOf(it.catalog())
-                    .equals(
-                        names.lookUp(
-                            TypeKind.REGCLASS, "pg_catalog." + Quoting.identifier(catalog))))
-        .map(PgDescription.Description::text)
-        .findFirst()
-        .orElse(null);
+                || SystemTables.standard()
+                    .findInPgCatalog(catalog)
+                    .filter(it -> it.oid() == listedIn)
+                    .isPresent(),
+        database.context());
   }
 
   private static SqlException unsupported(String function) {
@@ -287,7 +286,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
         .constraint(oid)
         .map(found -> definitions.constraint(found, pretty))
         .or(() ->
-            DomainConstraint.of(database).stream()
+            DomainConstraint.of(database.owners(oid), database).stream()
                 .filter(found -> found.oid() == oid)
                 .map(found -> definitions.check(found.condition(), pretty))
                 .findFirst())
@@ -326,7 +325,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   private @Nullable String rule(long oid) {
-    for (TableDescriptor view : database.tables()) {
+    for (TableDescriptor view : database.owningTables(oid).toList()) {
       if (view.viewSql() != null && SyntheticOids.of(view.id(), 0) == oid) {
         String name =
             ObjectDefinitions.qualified(database.schemaName(view.schemaId()), view.name());

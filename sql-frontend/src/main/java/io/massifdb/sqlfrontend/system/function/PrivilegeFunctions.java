@@ -9,7 +9,6 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
@@ -171,19 +170,12 @@ final class PrivilegeFunctions {
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
               .orElse(!asked.option() || rights.isUnrestricted());
       case "has_type_privilege" ->
-          userType(oid)
+          database
+              .type(oid)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
               .orElse(!asked.option() || rights.isUnrestricted());
       default -> !asked.option() || rights.isUnrestricted();
     };
-  }
-
-  /// An array has the privileges of its elements.
-  private Optional<TypeDescriptor> userType(long oid) {
-    return database
-        .type(oid)
-        .or(() ->
-            database.typesAndRowTypes().stream().filter(it -> it.arrayOid() == oid).findFirst());
   }
 
   private static boolean may(Rights rights, Asked asked, Owner owner, List<Privilege> held) {
@@ -279,14 +271,13 @@ final class PrivilegeFunctions {
           "has_column_privilege",
           "has_sequence_privilege" ->
           database.relation(oid).isPresent();
-      case "has_schema_privilege" ->
-          database.schemas().stream().anyMatch(schema -> schema.oid() == oid);
+      case "has_schema_privilege" -> database.schema(oid).isPresent();
       case "has_database_privilege" -> database.catalog().database(oid).isPresent();
       case "has_function_privilege" ->
           oid == 0
               || FunctionCatalog.function(oid) != null
               || database.catalog().routine(oid).isPresent();
-      case "has_type_privilege" -> TypeCatalog.byOid(oid) != null || userType(oid).isPresent();
+      case "has_type_privilege" -> TypeCatalog.byOid(oid) != null || database.type(oid).isPresent();
       default -> true;
     };
   }

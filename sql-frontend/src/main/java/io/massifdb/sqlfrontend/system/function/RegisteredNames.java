@@ -93,11 +93,7 @@ final class RegisteredNames {
               .orElse(null);
       case REGTYPE -> typeName(oid);
       case REGNAMESPACE ->
-          database.schemas().stream()
-              .filter(schema -> schema.oid() == oid)
-              .map(schema -> Quoting.identifier(schema.name()))
-              .findFirst()
-              .orElse(null);
+          database.schema(oid).map(schema -> Quoting.identifier(schema.name())).orElse(null);
       case REGROLE ->
           database.catalog().role(oid).map(role -> Quoting.identifier(role.name())).orElse(null);
       case REGCONFIG, REGDICTIONARY -> SearchCatalog.display(kind, oid, database);
@@ -142,8 +138,7 @@ final class RegisteredNames {
   /// The oid of a relation, with or without schema; null if there is none.
   @Nullable Long relation(List<String> name) {
     List<String> parts =
-        CatalogNames.withoutDatabase(
-            usable(name), database.catalog(), database.context().databaseId());
+        CatalogNames.withoutDatabase(usable(name), database.catalog(), database.id());
     return (parts.size() == 1
             ? database.visible(parts.getFirst())
             : database.relation(
@@ -217,7 +212,7 @@ final class RegisteredNames {
   private @Nullable String typeName(long oid) {
     SqlType type = SqlType.fromOid((int) oid, -1);
     if (type == null) {
-      type = CatalogTypes.byOid((int) oid, database.catalog(), database.context().databaseId());
+      type = CatalogTypes.byOid((int) oid, database.catalog(), database.id());
     }
     return type == null ? null : definitions.typeName(type);
   }
@@ -232,10 +227,7 @@ final class RegisteredNames {
   /// The routines of that name, without those that another function hides.
   private Stream<RoutineDescriptor> routines(List<String> name) {
     return CatalogRoutines.visible(
-            usable(name),
-            database.catalog(),
-            database.context().databaseId(),
-            database.searchPath())
+            usable(name), database.catalog(), database.id(), database.searchPath())
         .stream()
         .filter(it ->
             name.size() > 1

@@ -74,7 +74,7 @@ record Visibility(DatabaseView database) {
     return database
         .catalog()
         .routine(oid)
-        .filter(it -> it.isOperator() && it.databaseId() == database.context().databaseId())
+        .filter(it -> it.isOperator() && it.databaseId() == database.id())
         .map(it -> CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()))
         .orElse(null);
   }

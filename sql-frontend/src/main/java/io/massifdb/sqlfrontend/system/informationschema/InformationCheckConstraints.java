@@ -20,7 +20,7 @@ public final class InformationCheckConstraints extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (DomainConstraint check : DomainConstraint.of(database)) {
+    for (DomainConstraint check : DomainConstraint.of(database.types(), database)) {
       add(
           rows,
           database,

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.system.informationschema;
 
+import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -10,24 +11,30 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.TypeMeasures;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import java.util.Objects;
 
 /// `information_schema.columns`: the columns of tables and views, in the standard's form.
-public final class InformationColumns extends ListedTable {
+public final class InformationColumns extends CatalogTable {
   public InformationColumns() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "columns");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "columns",
+        4,
+        SystemKey.parentName("table_name"),
+        SystemKey.schema("table_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (RelationView relation : database.tablesAndViews()) {
+    for (RelationView relation : rows.wantedTablesAndViews(database)) {
       for (Attribute attribute : relation.attributes()) {
         RowSet.Row row = rows.add();
         add(row, database, relation, attribute);
@@ -55,20 +62,19 @@ public final class InformationColumns extends ListedTable {
   private static void add(
       RowSet.Row row, DatabaseView database, RelationView relation, Attribute attribute) {
     SqlType type = attribute.type();
-    String text = database.text(attribute.value());
     row.set("table_catalog", database.name())
         .set("table_schema", relation.schema())
         .set("table_name", relation.name())
         .set("column_name", attribute.name())
         .set("ordinal_position", attribute.number())
-        .set("column_default", attribute.isGenerated() ? null : text)
+        .setText("column_default", attribute.isGenerated() ? null : attribute.value())
         .set("is_nullable", attribute.required() || refusesNull(type) ? "NO" : "YES")
         .set("dtd_identifier", Integer.toString(attribute.number()))
         .set("is_self_referencing", "NO")
         .set("is_identity", attribute.filling().isIdentity() ? "YES" : "NO")
         .set("identity_cycle", "NO")
         .set("is_generated", attribute.isGenerated() ? "ALWAYS" : "NEVER")
-        .set("generation_expression", attribute.isGenerated() ? text : null)
+        .setText("generation_expression", attribute.isGenerated() ? attribute.value() : null)
         .set("is_updatable", relation.kind() == RelationView.Kind.TABLE ? "YES" : "NO");
   }
 
@@ -119,9 +125,8 @@ public final class InformationColumns extends ListedTable {
           ExtensionCatalog.names(database).schema(owner), SystemSchemas.PUBLIC);
     }
     int oid = (type.element() == null ? type : type.element()).catalogOid();
-    return database.types().stream()
+    return CatalogTypes.descriptor(oid, database.catalog(), database.id())
         .filter(user -> user.id() == oid)
-        .findFirst()
         .map(user -> database.schemaName(user.schemaId()))
         .orElse(SystemSchemas.PG_CATALOG);
   }
@@ -129,14 +134,13 @@ public final class InformationColumns extends ListedTable {
   private static void identity(RowSet.Row row, Attribute attribute, DatabaseView database) {
     boolean always = attribute.filling() == ColumnDescriptor.Filling.IDENTITY_ALWAYS;
     row.set("identity_generation", always ? "ALWAYS" : "BY DEFAULT");
-    for (SequenceDescriptor sequence : database.sequences()) {
-      if (sequence.id() == attribute.sequenceId()) {
-        row.set("identity_start", Long.toString(sequence.start()))
-            .set("identity_increment", Long.toString(sequence.increment()))
-            .set("identity_maximum", Long.toString(sequence.maximum()))
-            .set("identity_minimum", Long.toString(sequence.minimum()))
-            .set("identity_cycle", sequence.cycle() ? "YES" : "NO");
-      }
+    if (database.catalog().relation(attribute.sequenceId()).orElse(null)
+        instanceof SequenceDescriptor sequence) {
+      row.set("identity_start", Long.toString(sequence.start()))
+          .set("identity_increment", Long.toString(sequence.increment()))
+          .set("identity_maximum", Long.toString(sequence.maximum()))
+          .set("identity_minimum", Long.toString(sequence.minimum()))
+          .set("identity_cycle", sequence.cycle() ? "YES" : "NO");
     }
   }
 }

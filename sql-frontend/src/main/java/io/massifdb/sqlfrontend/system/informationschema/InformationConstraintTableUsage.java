@@ -2,25 +2,31 @@ package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.ConstraintView.Check;
 import io.massifdb.sqlfrontend.system.ConstraintView.KeyConstraint;
 import io.massifdb.sqlfrontend.system.ConstraintView.Reference;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `information_schema.constraint_table_usage`: what a constraint is about; for a reference that is
 /// the referenced table.
-public final class InformationConstraintTableUsage extends ListedTable {
+public final class InformationConstraintTableUsage extends CatalogTable {
   public InformationConstraintTableUsage() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "constraint_table_usage");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "constraint_table_usage",
+        1.2,
+        SystemKey.name("constraint_name"),
+        SystemKey.schema("constraint_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       for (ConstraintView constraint : ConstraintView.standardOf(table)) {
         switch (constraint) {
           case Reference reference ->

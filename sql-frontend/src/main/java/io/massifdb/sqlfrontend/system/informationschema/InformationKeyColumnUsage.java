@@ -2,25 +2,32 @@ package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgConstraint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `information_schema.key_column_usage`: the columns of keys and references, in the standard's
 /// form.
-public final class InformationKeyColumnUsage extends ListedTable {
+public final class InformationKeyColumnUsage extends CatalogTable {
   public InformationKeyColumnUsage() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "key_column_usage");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "key_column_usage",
+        1.2,
+        SystemKey.name("constraint_name"),
+        SystemKey.parentName("table_name"),
+        SystemKey.schema("table_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       for (ConstraintView constraint : ConstraintView.standardOf(table)) {
         if (!(constraint instanceof ConstraintView.Check)) {
           add(rows, database, constraint);

@@ -3,23 +3,29 @@ package io.massifdb.sqlfrontend.system.informationschema;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgConstraint;
 
 /// `information_schema.referential_constraints`: foreign keys, in the standard's form.
-public final class InformationReferentialConstraints extends ListedTable {
+public final class InformationReferentialConstraints extends CatalogTable {
   public InformationReferentialConstraints() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "referential_constraints");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "referential_constraints",
+        0.5,
+        SystemKey.name("constraint_name"),
+        SystemKey.schema("constraint_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       for (ForeignKey key : table.foreignKeys()) {
         TableIndex target = database.index(PgConstraint.referencedKey(key, database)).orElse(null);
         rows.add()

@@ -1,20 +1,26 @@
 package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.ObjectLookup;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `information_schema.schemata`: the schemas of the current database, in the standard's form.
-public final class InformationSchemata extends ListedTable {
+public final class InformationSchemata extends CatalogTable {
   public InformationSchemata() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "schemata");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "schemata",
+        0.01,
+        SystemKey.of("schema_name", ObjectLookup.SCHEMA_NAME));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (DatabaseView.SchemaView schema : database.schemas()) {
+    for (DatabaseView.SchemaView schema : rows.wantedSchemas(database)) {
       rows.add()
           .set("catalog_name", database.name())
           .set("schema_name", schema.name())

@@ -4,21 +4,27 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeMeasures;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.pgcatalog.PgSequence;
 
 /// `information_schema.sequences`: sequences, in the standard's form, without those of identity
 /// columns, which the columns tell of.
-public final class InformationSequences extends ListedTable {
+public final class InformationSequences extends CatalogTable {
   public InformationSequences() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "sequences");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "sequences",
+        0.4,
+        SystemKey.name("sequence_name"),
+        SystemKey.schema("sequence_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (SequenceDescriptor sequence : database.sequences()) {
+    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
       if (database.isIdentity(sequence)) {
         continue;
       }

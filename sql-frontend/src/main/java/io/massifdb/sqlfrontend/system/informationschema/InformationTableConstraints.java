@@ -4,22 +4,28 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `information_schema.table_constraints`: constraints, NOT NULL among them, in the standard's
 /// form.
-public final class InformationTableConstraints extends ListedTable {
+public final class InformationTableConstraints extends CatalogTable {
   public InformationTableConstraints() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "table_constraints");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "table_constraints",
+        3,
+        SystemKey.parentName("table_name"),
+        SystemKey.schema("table_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       for (ConstraintView constraint : ConstraintView.standardOf(table)) {
         add(rows, database, table, constraint.name(), type(constraint), constraint.timing());
       }

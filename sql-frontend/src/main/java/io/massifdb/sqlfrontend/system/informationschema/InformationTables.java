@@ -1,21 +1,27 @@
 package io.massifdb.sqlfrontend.system.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `information_schema.tables`: tables and views, in the standard's form.
-public final class InformationTables extends ListedTable {
+public final class InformationTables extends CatalogTable {
   public InformationTables() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "tables");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "tables",
+        0.5,
+        SystemKey.name("table_name"),
+        SystemKey.schema("table_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (RelationView relation : database.tablesAndViews()) {
+    for (RelationView relation : rows.wantedTablesAndViews(database)) {
       boolean table = relation.kind() == RelationView.Kind.TABLE;
       rows.add()
           .set("table_catalog", database.name())

@@ -3,23 +3,29 @@ package io.massifdb.sqlfrontend.system.informationschema;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.function.ObjectDefinitions;
 import org.jspecify.annotations.Nullable;
 
 /// `information_schema.views`: views, in the standard's form.
-public final class InformationViews extends ListedTable {
+public final class InformationViews extends CatalogTable {
   public InformationViews() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "views");
+    super(
+        SystemSchemas.INFORMATION_SCHEMA,
+        "views",
+        0.1,
+        SystemKey.name("table_name"),
+        SystemKey.schema("table_schema"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (RelationView relation : database.tablesAndViews()) {
+    for (RelationView relation : rows.wantedTablesAndViews(database)) {
       if (relation.kind() != RelationView.Kind.VIEW) {
         continue;
       }
@@ -28,7 +34,9 @@ public final class InformationViews extends ListedTable {
           .set("table_catalog", database.name())
           .set("table_schema", relation.schema())
           .set("table_name", relation.name())
-          .set("view_definition", view == null ? null : new ObjectDefinitions(database).view(view))
+          .setOnRead(
+              "view_definition",
+              session -> view == null ? null : new ObjectDefinitions(session).view(view))
           .set("check_option", view == null ? "NONE" : view.properties().checkOption().name())
           .set("is_updatable", "NO")
           .set("is_insertable_into", "NO")

@@ -11,22 +11,23 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
+import io.massifdb.sqlfrontend.system.ObjectLookup;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.SystemTable;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_inherits` and `pg_partitioned_table`, and the functions that walk trees of partitions. A
@@ -38,12 +39,17 @@ public final class PartitionCatalog {
 
   public static List<SystemTable> tables() {
     return List.of(
-        table("pg_inherits", PartitionCatalog::inherits),
-        table("pg_partitioned_table", PartitionCatalog::partitioned));
+        table(
+            "pg_inherits",
+            PartitionCatalog::inherits,
+            SystemKey.oid("inhrelid"),
+            SystemKey.of("inhparent", ObjectLookup.PARTITIONED)),
+        table("pg_partitioned_table", PartitionCatalog::partitioned, SystemKey.oid("partrelid")));
   }
 
-  private static SystemTable table(String name, BiConsumer<RowSet, DatabaseView> filler) {
-    return new ListedTable(name) {
+  private static SystemTable table(
+      String name, BiConsumer<RowSet, DatabaseView> filler, SystemKey... keys) {
+    return new CatalogTable(name, 0.1, keys) {
       @Override
       public void fill(RowSet rows, DatabaseView database) {
         filler.accept(rows, database);
@@ -52,7 +58,7 @@ public final class PartitionCatalog {
   }
 
   private static void inherits(RowSet rows, DatabaseView database) {
-    for (RelationView relation : database.relations()) {
+    for (RelationView relation : rows.wantedRelations(database)) {
       if (parent(relation) != 0) {
         rows.add()
             .set("inhrelid", relation.oid())
@@ -64,7 +70,8 @@ public final class PartitionCatalog {
   }
 
   private static void partitioned(RowSet rows, DatabaseView database) {
-    for (TableDescriptor table : Each.filter(database.tables(), TableDescriptor::isPartitioned)) {
+    for (TableDescriptor table :
+        Each.filter(rows.wantedTables(database), TableDescriptor::isPartitioned)) {
       PartitionScheme scheme = PartitionScheme.of(table);
       List<ColumnDescriptor> key = Each.map(table.partitioning().keyColumnIds(), table::column);
       List<String> expressions =
@@ -179,8 +186,6 @@ public final class PartitionCatalog {
 
   /// `pg_partition_tree`.
   public static List<RecordValue> tree(long oid, DatabaseView database) {
-    Map<Long, List<RelationView>> children =
-        database.relations().stream().collect(Collectors.groupingBy(PartitionCatalog::attachedTo));
     List<RecordValue> rows = new ArrayList<>();
     List<RelationView> level = member(oid, database).stream().toList();
     for (long depth = 0; !level.isEmpty(); depth++) {
@@ -192,11 +197,15 @@ public final class PartitionCatalog {
                 Arrays.<@Nullable Object>asList(
                     relation.oid(), parent, !isPartitioned(relation), depth)));
       }
-      level =
-          level.stream()
-              .flatMap(it -> children.getOrDefault(it.oid(), List.of()).stream())
-              .toList();
+      level = level.stream().flatMap(it -> children(it, database)).toList();
     }
     return rows;
+  }
+
+  private static Stream<RelationView> children(RelationView parent, DatabaseView database) {
+    return Optional.ofNullable(parent.descriptor()).stream()
+        .flatMap(table -> database.catalog().partitionsOf(table.id()).stream())
+        .flatMap(partition -> database.relationsOf(partition.id()).stream())
+        .filter(it -> attachedTo(it) == parent.oid());
   }
 }

@@ -1,25 +1,21 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `pg_catalog.pg_attrdef`: the defaults of columns, as SQL text where PostgreSQL has a tree.
-public final class PgAttrdef extends ListedTable {
+public final class PgAttrdef extends CatalogTable {
   static final long OID = 2604;
 
   public PgAttrdef() {
-    super("pg_attrdef");
-  }
-
-  @Override
-  public String relationColumn() {
-    return "adrelid";
+    super("pg_attrdef", 1, SystemKey.oid("oid"), SystemKey.parent("adrelid"));
   }
 
   @Override

@@ -5,24 +5,20 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Attribute;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_attribute`: the columns of every relation.
-public final class PgAttribute extends ListedTable {
+public final class PgAttribute extends CatalogTable {
   public PgAttribute() {
-    super("pg_attribute");
-  }
-
-  @Override
-  public String relationColumn() {
-    return "attrelid";
+    super("pg_attribute", 6, SystemKey.parent("attrelid"));
   }
 
   @Override

@@ -3,23 +3,30 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.expression.type.Casts.Context;
 import io.massifdb.expression.type.UserCasts.UserCast;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FixedTable;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
 import java.util.List;
 
 /// `pg_catalog.pg_cast`: the conversions that are built in, and those of CREATE CAST.
-public final class PgCast extends ListedTable {
+public final class PgCast extends CatalogTable {
   private static final FixedTable BUILT_IN = new FixedTable("pg_cast");
 
   public PgCast() {
-    super("pg_cast");
+    super("pg_cast", 0);
+  }
+
+  @Override
+  protected void fillBuiltIn(RowSet rows) {
+    rows.addAll(BUILT_IN.content());
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    rows.addAll(BUILT_IN.content());
+    if (!rows.wantsRest()) {
+      return;
+    }
     List<UserCast> casts =
         database
             .descriptor()

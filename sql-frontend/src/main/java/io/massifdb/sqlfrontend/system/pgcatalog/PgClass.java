@@ -12,11 +12,12 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AccessMethods;
 import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RelationView;
 import io.massifdb.sqlfrontend.system.RelationView.Kind;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.partition.PartitionCatalog;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_class`: every relation.
-public final class PgClass extends ListedTable {
+public final class PgClass extends CatalogTable {
   public static final long OID = 1259;
   private static final long HEAP = 2;
   private static final long BTREE = 403;
@@ -35,7 +36,12 @@ public final class PgClass extends ListedTable {
   private static final int VARIABLE_BYTES = 32;
 
   public PgClass() {
-    super("pg_class");
+    super(
+        "pg_class",
+        2,
+        SystemKey.oid("oid"),
+        SystemKey.name("relname"),
+        SystemKey.schema("relnamespace"));
   }
 
   private static boolean hasRowType(RelationView relation) {
@@ -44,14 +50,8 @@ public final class PgClass extends ListedTable {
   }
 
   @Override
-  public String relationColumn() {
-    return "oid";
-  }
-
-  @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (RelationView relation : rows.wantedRelations(database)) {
-      double tuples = rowCount(relation, database);
       IndexDescriptor index = relation.index();
       RowSet.Row row =
           rows.add()
@@ -63,8 +63,8 @@ public final class PgClass extends ListedTable {
               .set(
                   "relam", index == null ? accessMethod(relation.kind()) : AccessMethods.oid(index))
               .set("relfilenode", relation.kind() == Kind.VIEW ? 0 : relation.oid())
-              .set("reltuples", tuples)
-              .set("relpages", pageCount(relation, tuples))
+              .setOnRead("reltuples", session -> rowCount(relation, session))
+              .setOnRead("relpages", session -> pageCount(relation, rowCount(relation, session)))
               .set("relpersistence", CatalogNames.isTemporary(relation.schema()) ? "t" : "p")
               .set("relkind", relation.kind().letter())
               .set("relnatts", PgAttribute.count(relation))
@@ -170,13 +170,14 @@ public final class PgClass extends ListedTable {
   /// From the rows and their types: to measure would ask every range at each read of `pg_class`.
   /// With an unknown number of rows it is 0, as in PostgreSQL.
   private static long pageCount(RelationView relation, double tuples) {
+    if (tuples <= 0) {
+      return 0;
+    }
     long width =
         relation.attributes().stream()
             .mapToLong(it -> TypeCatalog.of(it.type()).length())
             .map(length -> length > 0 ? length : VARIABLE_BYTES)
             .sum();
-    return tuples <= 0
-        ? 0
-        : Math.clamp((long) Math.ceil(tuples * width / PAGE_BYTES), 1, Integer.MAX_VALUE);
+    return Math.clamp((long) Math.ceil(tuples * width / PAGE_BYTES), 1, Integer.MAX_VALUE);
   }
 }

@@ -4,17 +4,18 @@ import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FixedTable;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_collation`.
-public final class PgCollation extends ListedTable {
+public final class PgCollation extends CatalogTable {
   private static final FixedTable BY_CODE_POINTS = new FixedTable("pg_collation");
   private static final int UTF8 = 6;
 
@@ -22,7 +23,7 @@ public final class PgCollation extends ListedTable {
   public record Named(long oid, long schema, String name) {}
 
   public PgCollation() {
-    super("pg_collation");
+    super("pg_collation", 0, SystemKey.oid("oid"), SystemKey.name("collname"));
   }
 
   public static List<Named> names(DatabaseView database) {
@@ -44,12 +45,19 @@ public final class PgCollation extends ListedTable {
   }
 
   @Override
-  public void fill(RowSet rows, DatabaseView database) {
+  protected void fillBuiltIn(RowSet rows) {
     rows.addAll(BY_CODE_POINTS.content());
     for (BuiltInCollations.Entry it : BuiltInCollations.icu()) {
       describe(rows.add(), it.oid(), it.collation())
           .set("collnamespace", SystemSchemas.PG_CATALOG_OID)
           .set("collowner", DatabaseView.BOOTSTRAP_ROLE);
+    }
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    if (!rows.wantsRest()) {
+      return;
     }
     for (CatalogCollations.Found it : database.collations().all()) {
       describe(rows.add(), it.defined().id(), it.defined().collation())

@@ -7,30 +7,36 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AccessMethods;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.ConstraintView;
 import io.massifdb.sqlfrontend.system.ConstraintView.Check;
 import io.massifdb.sqlfrontend.system.ConstraintView.KeyConstraint;
 import io.massifdb.sqlfrontend.system.ConstraintView.Reference;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.DomainConstraint;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
+import io.massifdb.sqlfrontend.system.ObjectLookup;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import java.util.List;
 
 /// `pg_catalog.pg_constraint`: primary keys, UNIQUE, CHECK and FOREIGN KEY constraints of tables,
 /// and the CHECKs of domains.
-public final class PgConstraint extends ListedTable {
+public final class PgConstraint extends CatalogTable {
   static final long OID = 2606;
 
   public PgConstraint() {
-    super("pg_constraint");
-  }
-
-  @Override
-  public String relationColumn() {
-    return "conrelid";
+    super(
+        "pg_constraint",
+        1.5,
+        SystemKey.oid("oid"),
+        SystemKey.parent("conrelid"),
+        SystemKey.parent("contypid"),
+        SystemKey.of("confrelid", ObjectLookup.REFERENCED),
+        SystemKey.of("conindid", ObjectLookup.REFERENCED),
+        SystemKey.parentName("conname"),
+        SystemKey.schema("connamespace"));
   }
 
   @Override
@@ -41,7 +47,8 @@ public final class PgConstraint extends ListedTable {
         add(rows, constraint, database);
       }
     }
-    DomainConstraint.of(database).forEach(constraint -> add(rows, constraint));
+    DomainConstraint.of(rows.wantedTypes(database), database)
+        .forEach(constraint -> add(rows, constraint));
   }
 
   private static void add(RowSet rows, DomainConstraint constraint) {

@@ -16,11 +16,14 @@ import io.massifdb.sqlfrontend.dependency.DependencyGraph;
 import io.massifdb.sqlfrontend.dependency.Dependent;
 import io.massifdb.sqlfrontend.dependency.Referenced;
 import io.massifdb.sqlfrontend.system.Address;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
-import io.massifdb.sqlfrontend.system.RelationView;
+import io.massifdb.sqlfrontend.system.ObjectLookup;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
+import io.massifdb.sqlfrontend.system.SystemKey;
+import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.routine.RoutineRows;
@@ -34,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_depend`: the edges of the [DependencyGraph], which column owns a sequence, which
 /// constraint an index.
-public final class PgDepend extends ListedTable {
+public final class PgDepend extends CatalogTable {
   private static final long EXTENSION_CATALOG = 3079;
   private static final long TYPE_CATALOG = 1247;
   private static final long COLLATION_CATALOG = 3456;
@@ -43,7 +46,11 @@ public final class PgDepend extends ListedTable {
   private static final long MASSIF_EXTENSION = 13701;
 
   public PgDepend() {
-    super("pg_depend");
+    super(
+        "pg_depend",
+        2.5,
+        SystemKey.of("objid", ObjectLookup.OID_OF_USER),
+        SystemKey.of("refobjid", ObjectLookup.DEPENDED_ON));
   }
 
   /// What is there anyway, so that pg_dump leaves it out.
@@ -196,28 +203,30 @@ public final class PgDepend extends ListedTable {
   }
 
   private static int ownerNumber(SequenceDescriptor sequence, DatabaseView database) {
-    return database.tables().stream()
-        .filter(table -> table.id() == sequence.ownerTableId())
-        .findFirst()
+    return database
+        .table(sequence.ownerTableId())
         .map(table -> table.columnNumber(sequence.ownerColumnId()))
         .orElse(sequence.ownerColumnId());
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    addExtension(rows, PgNamespace.OID, SystemSchemas.MASSIF_INTERNAL_OID);
-    for (RelationView relation : database.relations()) {
-      if (relation.schema().equals(SystemSchemas.MASSIF_INTERNAL)) {
-        addExtension(rows, PgClass.OID, relation.oid());
+    if (rows.wantsRest()) {
+      addExtension(rows, PgNamespace.OID, SystemSchemas.MASSIF_INTERNAL_OID);
+      for (SystemTable table : SystemTables.standard().all()) {
+        if (table.schema().equals(SystemSchemas.MASSIF_INTERNAL)) {
+          addExtension(rows, PgClass.OID, table.oid());
+        }
       }
+      new ExtensionCatalog(database).addMembers(rows);
+      addSearchObjects(rows, database);
     }
-    new ExtensionCatalog(database).addMembers(rows);
-    addSearchObjects(rows, database);
-    database.tables().forEach(table -> addParts(rows, table));
-    Stream.of(database.types(), database.tables(), RoutineRows.withOperators(database))
+    List<TableDescriptor> tables = rows.wantedTables(database);
+    tables.forEach(table -> addParts(rows, table));
+    Stream.of(rows.wantedTypes(database), tables, rows.wantedRoutines(database))
         .<Relation>flatMap(List::stream)
         .forEach(relation -> addEdges(rows, relation, database));
-    for (SequenceDescriptor sequence : database.sequences()) {
+    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
       if (sequence.ownerTableId() != 0) {
         rows.add()
             .set("classid", PgClass.OID)
@@ -228,7 +237,7 @@ public final class PgDepend extends ListedTable {
             .set("deptype", database.isIdentity(sequence) ? "i" : "a");
       }
     }
-    for (TableIndex index : database.indexes()) {
+    for (TableIndex index : rows.wantedIndexes(database)) {
       if (index.isConstraint()) {
         rows.add()
             .set("classid", PgClass.OID)

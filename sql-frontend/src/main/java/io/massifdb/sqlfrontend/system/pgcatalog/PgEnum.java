@@ -2,21 +2,22 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.EnumType;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `pg_catalog.pg_enum`: the labels of enums. A label has no oid of its own: what stands in its
 /// place is made of the type's oid and the label's number.
-public final class PgEnum extends ListedTable {
+public final class PgEnum extends CatalogTable {
   public PgEnum() {
-    super("pg_enum");
+    super("pg_enum", 0.2, SystemKey.parent("enumtypid"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TypeDescriptor type : database.types()) {
+    for (TypeDescriptor type : rows.wantedTypes(database)) {
       EnumType labels = type.isDomain() ? null : type.type().labels();
       if (labels != null) {
         for (int i = 0; i < labels.labels().size(); i++) {

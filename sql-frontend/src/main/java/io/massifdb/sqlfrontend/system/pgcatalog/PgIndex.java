@@ -9,27 +9,23 @@ import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AccessMethods;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TableIndex;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import java.util.ArrayList;
 import java.util.List;
 
 /// `pg_catalog.pg_index`: indexes and their keys.
-public final class PgIndex extends ListedTable {
+public final class PgIndex extends CatalogTable {
   private static final long DESCENDING = 1;
   private static final long NULLS_FIRST = 2;
 
   public PgIndex() {
-    super("pg_index");
-  }
-
-  @Override
-  public String relationColumn() {
-    return "indrelid";
+    super("pg_index", 1, SystemKey.oid("indexrelid"), SystemKey.parent("indrelid"));
   }
 
   @Override

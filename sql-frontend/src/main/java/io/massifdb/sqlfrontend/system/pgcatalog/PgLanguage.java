@@ -8,7 +8,6 @@ import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FixedTable;
 import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
-import io.massifdb.sqlfrontend.system.TypeCatalog;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,15 +25,14 @@ public final class PgLanguage extends ListedTable {
     LanguagePrivileges privileges =
         database
             .catalog()
-            .database(database.context().databaseId())
+            .database(database.id())
             .map(DatabaseDescriptor::languages)
             .orElse(LanguagePrivileges.INITIAL);
     for (List<@Nullable Object> language : languages.content()) {
       List<@Nullable Object> row = new ArrayList<>(language);
-      List<Privilege> held =
-          privileges.of(String.valueOf(row.get(TypeCatalog.ordinal(languages, "lanname"))));
+      List<Privilege> held = privileges.of(String.valueOf(row.get(languages.ordinal("lanname"))));
       row.set(
-          TypeCatalog.ordinal(languages, "lanacl"),
+          languages.ordinal("lanacl"),
           AclItems.of("l", LanguagePrivileges.owner(), held, Privilege.USAGE_FOR_ALL, database));
       rows.addAll(List.<List<@Nullable Object>>of(row));
     }

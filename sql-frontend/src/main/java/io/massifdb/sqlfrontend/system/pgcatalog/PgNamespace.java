@@ -2,18 +2,24 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
+import io.massifdb.sqlfrontend.system.ObjectLookup;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_namespace`: the schemas of the current database.
-public final class PgNamespace extends ListedTable {
+public final class PgNamespace extends CatalogTable {
   static final long OID = 2615;
 
   public PgNamespace() {
-    super("pg_namespace");
+    super(
+        "pg_namespace",
+        0.01,
+        SystemKey.oid("oid"),
+        SystemKey.of("nspname", ObjectLookup.SCHEMA_NAME));
   }
 
   private static @Nullable ArrayValue acl(DatabaseView.SchemaView schema, DatabaseView database) {
@@ -26,7 +32,7 @@ public final class PgNamespace extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (DatabaseView.SchemaView schema : database.schemas()) {
+    for (DatabaseView.SchemaView schema : rows.wantedSchemas(database)) {
       rows.add()
           .set("oid", schema.oid())
           .set("nspname", schema.name())

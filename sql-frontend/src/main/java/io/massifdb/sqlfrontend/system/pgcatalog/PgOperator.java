@@ -1,36 +1,33 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
-import io.massifdb.sqlfrontend.system.routine.RoutineRows;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_operator`: the operators of the function library, and those of users.
-public final class PgOperator extends ListedTable {
+public final class PgOperator extends CatalogTable {
   public static final long OID = 2617;
 
   public PgOperator() {
-    super("pg_operator");
+    super("pg_operator", 0, SystemKey.oid("oid"));
   }
 
   @Override
-  public void fill(RowSet rows, DatabaseView database) {
-    ExtensionCatalog extensions = new ExtensionCatalog(database);
+  protected void fillBuiltIn(RowSet rows) {
     for (FunctionCatalog.OperatorEntry entry : FunctionCatalog.operators()) {
-      long schema = extensions.namespace(ExtensionCatalog.owner(entry));
-      if (schema == 0) {
-        continue;
-      }
       rows.add()
           .set("oid", entry.oid())
           .set("oprname", entry.name())
-          .set("oprnamespace", schema)
+          .set("oprnamespace", SystemSchemas.PG_CATALOG_OID)
           .set("oprowner", DatabaseView.BOOTSTRAP_ROLE)
           .set("oprkind", entry.left() == 0 ? "l" : "b")
           .set("oprcanmerge", entry.canMerge())
@@ -42,8 +39,19 @@ public final class PgOperator extends ListedTable {
           .set("oprnegate", entry.negator())
           .set("oprcode", entry.function());
     }
+  }
+
+  @Override
+  protected List<List<@Nullable Object>> inDatabase(
+      List<List<@Nullable Object>> builtInRows, DatabaseView database) {
+    return new ExtensionCatalog(database)
+        .placed(builtInRows, ordinal("oprnamespace"), ExtensionCatalog::ownerOfOperator);
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
     for (RoutineDescriptor operator :
-        Each.filter(RoutineRows.withOperators(database), RoutineDescriptor::isOperator)) {
+        Each.filter(rows.wantedRoutines(database), RoutineDescriptor::isOperator)) {
       List<SqlType> operands = operator.inputTypes();
       rows.add()
           .set("oid", operator.id())

@@ -6,21 +6,21 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.sqlfrontend.deparse.Style;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import java.util.List;
 
 /// `pg_catalog.pg_policies`: the policies with names and texts.
-public final class PgPolicies extends ListedTable {
+public final class PgPolicies extends CatalogTable {
   public PgPolicies() {
-    super("pg_policies");
+    super("pg_policies", 0.1, SystemKey.parentName("tablename"), SystemKey.schema("schemaname"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : rows.wantedTables(database)) {
       for (Policy policy : table.properties().security().policies()) {
         List<String> roles =
             policy.roleIds().stream()
@@ -36,9 +36,7 @@ public final class PgPolicies extends ListedTable {
                 .set("roles", ArrayValue.of(SqlType.NAME, List.copyOf(roles)))
                 .set("cmd", policy.command().name());
         for (Definition it : Definition.of(table, policy)) {
-          row.set(
-              it.kind() == Definition.Kind.POLICY_USING ? "qual" : "with_check",
-              database.deparser().shown(it, Style.PLAIN));
+          row.setText(it.kind() == Definition.Kind.POLICY_USING ? "qual" : "with_check", it);
         }
       }
     }

@@ -5,23 +5,19 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import java.util.List;
 
 /// `pg_catalog.pg_policy`: the row-level security policies.
-public final class PgPolicy extends ListedTable {
+public final class PgPolicy extends CatalogTable {
   public static final long OID = 3256;
 
   public PgPolicy() {
-    super("pg_policy");
-  }
-
-  @Override
-  public String relationColumn() {
-    return "polrelid";
+    super("pg_policy", 0.1, SystemKey.oid("oid"), SystemKey.parent("polrelid"));
   }
 
   @Override

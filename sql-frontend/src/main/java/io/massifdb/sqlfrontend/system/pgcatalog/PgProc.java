@@ -1,37 +1,36 @@
 package io.massifdb.sqlfrontend.system.pgcatalog;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FunctionCatalog;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
 import io.massifdb.sqlfrontend.system.routine.RoutineRows;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_proc`: the function library and users' routines.
-public final class PgProc extends ListedTable {
+public final class PgProc extends CatalogTable {
   static final long OID = 1255;
   private static final long INTERNAL_LANGUAGE = 12;
 
   public PgProc() {
-    super("pg_proc");
+    super("pg_proc", 0.1, SystemKey.oid("oid"), SystemKey.name("proname"));
   }
 
   @Override
-  public void fill(RowSet rows, DatabaseView database) {
-    ExtensionCatalog extensions = new ExtensionCatalog(database);
+  protected void fillBuiltIn(RowSet rows) {
     for (FunctionCatalog.Entry entry : FunctionCatalog.functions()) {
-      long schema = extensions.namespace(ExtensionCatalog.owner(entry));
-      if (schema == 0) {
-        continue;
-      }
       Function function = entry.function();
       boolean variadic = function != null && function.variadic();
       rows.add()
           .set("oid", entry.oid())
           .set("proname", entry.name())
-          .set("pronamespace", schema)
+          .set("pronamespace", SystemSchemas.PG_CATALOG_OID)
           .set("proowner", DatabaseView.BOOTSTRAP_ROLE)
           .set("prolang", INTERNAL_LANGUAGE)
           .set("procost", 1.0)
@@ -48,6 +47,17 @@ public final class PgProc extends ListedTable {
           .set("proargtypes", PgIndex.vector(SqlType.OID, entry.arguments()))
           .set("prosrc", entry.name());
     }
+  }
+
+  @Override
+  protected List<List<@Nullable Object>> inDatabase(
+      List<List<@Nullable Object>> builtInRows, DatabaseView database) {
+    return new ExtensionCatalog(database)
+        .placed(builtInRows, ordinal("pronamespace"), ExtensionCatalog::ownerOfFunction);
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
     RoutineRows.fill(rows, database);
   }
 }

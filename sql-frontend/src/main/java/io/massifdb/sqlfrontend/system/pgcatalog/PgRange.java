@@ -3,24 +3,29 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
 import io.massifdb.sqlfrontend.system.FixedTable;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 
 /// `pg_catalog.pg_range`.
-public final class PgRange extends ListedTable {
+public final class PgRange extends CatalogTable {
   private static final FixedTable BUILT_IN = new FixedTable("pg_range");
 
   public PgRange() {
-    super("pg_range");
+    super("pg_range", 0, SystemKey.oid("rngtypid"));
+  }
+
+  @Override
+  protected void fillBuiltIn(RowSet rows) {
+    rows.addAll(BUILT_IN.content());
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    rows.addAll(BUILT_IN.content());
-    for (TypeDescriptor type : database.types()) {
+    for (TypeDescriptor type : rows.wantedTypes(database)) {
       if (type.type().user() instanceof RangeDefinition range && !range.isMultirange()) {
         SqlType subtype = range.subtype();
         rows.add()

@@ -2,24 +2,25 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
 import io.massifdb.sqlfrontend.system.SyntheticOids;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `pg_catalog.pg_rewrite`: the rule that makes a view of a relation, one for each view.
-public final class PgRewrite extends ListedTable {
+public final class PgRewrite extends CatalogTable {
   static final long OID = 2618;
 
   public PgRewrite() {
-    super("pg_rewrite");
+    super("pg_rewrite", 0.1, SystemKey.oid("oid"), SystemKey.parent("ev_class"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (TableDescriptor view : database.tables()) {
+    for (TableDescriptor view : rows.wantedTables(database)) {
       if (view.viewSql() != null) {
         rows.add()
             .set("oid", SyntheticOids.of(view.id(), 0))

@@ -2,20 +2,21 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 
 /// `pg_catalog.pg_sequence`: what sequences were defined with.
-public final class PgSequence extends ListedTable {
+public final class PgSequence extends CatalogTable {
   public PgSequence() {
-    super("pg_sequence");
+    super("pg_sequence", 0.4, SystemKey.oid("seqrelid"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (SequenceDescriptor sequence : database.sequences()) {
+    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
       rows.add()
           .set("seqrelid", sequence.id())
           .set("seqtypid", type(sequence).oid())

@@ -3,21 +3,22 @@ package io.massifdb.sqlfrontend.system.pgcatalog;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_sequences`: sequences with names and their last value.
-public final class PgSequences extends ListedTable {
+public final class PgSequences extends CatalogTable {
   public PgSequences() {
-    super("pg_sequences");
+    super("pg_sequences", 0.4, SystemKey.name("sequencename"), SystemKey.schema("schemaname"));
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
 
-    for (SequenceDescriptor sequence : database.sequences()) {
+    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
       rows.add()
           .set("schemaname", database.schemaName(sequence.schemaId()))
           .set("sequencename", sequence.name())
@@ -29,11 +30,12 @@ public final class PgSequences extends ListedTable {
           .set("increment_by", sequence.increment())
           .set("cycle", sequence.cycle())
           .set("cache_size", Math.max(1L, sequence.cache()))
-          .set(
+          .setOnRead(
               "last_value",
-              mayRead(sequence, database)
-                  ? database.state().lastSequenceValue(sequence.id())
-                  : null);
+              session ->
+                  mayRead(sequence, session)
+                      ? session.state().lastSequenceValue(sequence.id())
+                      : null);
     }
   }
 

@@ -7,25 +7,26 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_trigger`: the triggers that users made. Foreign keys have none here.
-public final class PgTrigger extends ListedTable {
+public final class PgTrigger extends CatalogTable {
   static final long OID = 2620;
 
   public PgTrigger() {
-    super("pg_trigger");
-  }
-
-  @Override
-  public String relationColumn() {
-    return "tgrelid";
+    super(
+        "pg_trigger",
+        0.1,
+        SystemKey.oid("oid"),
+        SystemKey.parent("tgrelid"),
+        SystemKey.name("tgname"));
   }
 
   @Override

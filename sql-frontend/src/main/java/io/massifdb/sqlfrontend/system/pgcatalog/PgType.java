@@ -8,19 +8,19 @@ import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.system.AclItems;
+import io.massifdb.sqlfrontend.system.CatalogTable;
 import io.massifdb.sqlfrontend.system.DatabaseView;
-import io.massifdb.sqlfrontend.system.ListedTable;
 import io.massifdb.sqlfrontend.system.NodeTrees;
 import io.massifdb.sqlfrontend.system.RowSet;
+import io.massifdb.sqlfrontend.system.SystemKey;
 import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.system.extension.ExtensionCatalog;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_type`: the system's types, and those of users with the types of their arrays.
-public final class PgType extends ListedTable {
+public final class PgType extends CatalogTable {
   private static final long ARRAY_IN = 750;
   private static final long ARRAY_OUT = 751;
   private static final long ARRAY_RECV = 2400;
@@ -40,19 +40,38 @@ public final class PgType extends ListedTable {
   private static final long DOMAIN_RECV = 2598;
 
   public PgType() {
-    super("pg_type");
+    super(
+        "pg_type",
+        1.2,
+        SystemKey.oid("oid"),
+        SystemKey.name("typname"),
+        SystemKey.parent("typrelid"),
+        SystemKey.parent("typelem"),
+        SystemKey.parent("typarray"));
+  }
+
+  @Override
+  protected void fillBuiltIn(RowSet rows) {
+    rows.addAll(TypeCatalog.TYPES.content());
+  }
+
+  @Override
+  protected List<List<@Nullable Object>> inDatabase(
+      List<List<@Nullable Object>> builtInRows, DatabaseView database) {
+    return new ExtensionCatalog(database)
+        .placed(builtInRows, ordinal("typnamespace"), ExtensionCatalog::ownerOfType);
   }
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    rows.addAll(new ExtensionCatalog(database).types());
-    Map<Long, Map<Long, String>> arrayNames = new TreeMap<>();
-    for (TypeDescriptor type : database.typesAndRowTypes()) {
+    List<TypeDescriptor> types = new ArrayList<>(rows.wantedTypes(database));
+    rows.wantedTables(database).forEach(table -> types.add(DatabaseView.rowType(table)));
+    for (TypeDescriptor type : types) {
       type(rows.add(), type, database);
-      Map<Long, String> names =
-          arrayNames.computeIfAbsent(
-              type.schemaId(), schema -> ArrayTypeNames.of(schema, database.catalog()));
-      array(rows.add().set("typname", names.get(type.id())), type, database);
+      array(
+          rows.add().set("typname", ArrayTypeNames.of(type.id(), database.catalog())),
+          type,
+          database);
     }
   }
 
@@ -101,7 +120,7 @@ public final class PgType extends ListedTable {
     } else {
       domain(row, domain, descriptor.baseDomainId());
       Definition value = Definition.defaultOf(descriptor);
-      row.set("typdefault", database.text(value))
+      row.setText("typdefault", value)
           .set("typdefaultbin", value == null ? null : NodeTrees.of(value));
     }
   }
@@ -118,7 +137,7 @@ public final class PgType extends ListedTable {
 
   /// What the type below a domain has in this column.
   private static @Nullable Object base(DomainType domain, String column) {
-    int ordinal = TypeCatalog.ordinal(TypeCatalog.TYPES, column);
+    int ordinal = TypeCatalog.TYPES.ordinal(column);
     for (List<@Nullable Object> row : TypeCatalog.TYPES.content()) {
       if (Long.valueOf(domain.base().oid()).equals(row.getFirst())) {
         return row.get(ordinal);

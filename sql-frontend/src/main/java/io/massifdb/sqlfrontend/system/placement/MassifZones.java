@@ -31,7 +31,7 @@ public final class MassifZones extends ListedTable {
     Duration usualTtl = database.state().placement().map(PlacementState::usualGcTtl).orElse(null);
     for (Descriptor object : Zones.objects(catalog)) {
       if (!(object instanceof TableDescriptor table)
-          || table.databaseId() == database.context().databaseId()
+          || table.databaseId() == database.id()
           || !Zones.own(table).isInherited()) {
         fill(rows.add(), catalog, object, usualTtl);
       }

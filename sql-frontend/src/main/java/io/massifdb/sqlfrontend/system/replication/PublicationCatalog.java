@@ -36,7 +36,7 @@ public final class PublicationCatalog {
   /// `pg_get_publication_tables(name)`.
   public static List<RecordValue> tablesOf(String name, DatabaseView database) {
     Publication publication =
-        PublishedTable.find(name, database.context().databaseId(), database.catalog())
+        PublishedTable.find(name, database.id(), database.catalog())
             .orElseThrow(() -> PublishedTable.undefined(name));
     List<RecordValue> rows = new ArrayList<>();
     for (PublishedTable published : published(publication, database)) {
@@ -59,7 +59,7 @@ public final class PublicationCatalog {
     return new ListedTable(name) {
       @Override
       public void fill(RowSet rows, DatabaseView database) {
-        PublishedTable.publications(database.context().databaseId(), database.catalog())
+        PublishedTable.publications(database.id(), database.catalog())
             .forEach(it -> filler.fill(rows, it, database));
       }
     };
@@ -125,7 +125,7 @@ public final class PublicationCatalog {
   }
 
   private static List<PublishedTable> published(Publication publication, DatabaseView database) {
-    return PublishedTable.in(publication, database.context().databaseId(), database.catalog());
+    return PublishedTable.in(publication, database.id(), database.catalog());
   }
 
   /// An `int2vector`, which counts from 0; null for no column list.

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// The rows of `pg_proc` for users' routines.
 public final class RoutineRows {
@@ -45,7 +46,7 @@ public final class RoutineRows {
 
   public static List<RoutineDescriptor> withOperators(DatabaseView database) {
     CatalogSnapshot catalog = database.catalog();
-    return catalog.schemas(database.context().databaseId()).stream()
+    return catalog.schemas(database.id()).stream()
         .flatMap(schema -> catalog.routinesIn(schema.id()).stream())
         .map(it -> CatalogRoutines.current(it, catalog))
         .toList();
@@ -55,12 +56,13 @@ public final class RoutineRows {
     return database
         .catalog()
         .routine(oid)
-        .filter(it -> !it.isOperator() && it.databaseId() == database.context().databaseId())
+        .filter(it -> !it.isOperator() && it.databaseId() == database.id())
         .map(it -> CatalogRoutines.current(it, database.catalog()));
   }
 
   public static void fill(RowSet rows, DatabaseView database) {
-    for (RoutineDescriptor routine : all(database)) {
+    for (RoutineDescriptor routine :
+        Each.filter(rows.wantedRoutines(database), it -> !it.isOperator())) {
       RoutineOptions options = routine.options();
       RoutineBody body = routine.body();
       RowSet.Row row = rows.add();
@@ -98,15 +100,17 @@ public final class RoutineRows {
                   routine.privileges(),
                   RoutineDescriptor.OF_EVERYBODY,
                   database));
-      parameters(row, routine, database);
+      parameters(row, routine);
     }
   }
 
-  private static void parameters(RowSet.Row row, RoutineDescriptor routine, DatabaseView database) {
+  private static void parameters(RowSet.Row row, RoutineDescriptor routine) {
     List<RoutineParameter> all = routine.parameters();
-    List<String> defaults = new ArrayList<>();
+    List<Integer> defaults = new ArrayList<>();
     for (int i = 0; i < all.size(); i++) {
-      Optional.ofNullable(RoutineTexts.defaultOf(routine, i, database)).ifPresent(defaults::add);
+      if (all.get(i).defaultSql() != null) {
+        defaults.add(i);
+      }
       if (all.get(i).mode() == Mode.VARIADIC) {
         row.set(
             "provariadic",
@@ -115,8 +119,15 @@ public final class RoutineRows {
     }
     row.set("pronargs", routine.inputs().size())
         .set("pronargdefaults", defaults.size())
-        .set("proargdefaults", defaults.isEmpty() ? null : String.join(", ", defaults))
         .set("proargtypes", PgIndex.vector(SqlType.OID, oids(routine.inputs())));
+    if (!defaults.isEmpty()) {
+      row.setOnRead(
+          "proargdefaults",
+          session ->
+              defaults.stream()
+                  .map(place -> RoutineTexts.defaultOf(routine, place, session))
+                  .collect(Collectors.joining(", ")));
+    }
     if (Each.any(all, it -> it.mode() != Mode.IN)) {
       row.set("proallargtypes", ArrayValue.of(SqlType.OID, oids(all)))
           .set(

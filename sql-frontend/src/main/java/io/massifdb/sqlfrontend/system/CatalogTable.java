@@ -1,0 +1,138 @@
+package io.massifdb.sqlfrontend.system;
+
+import io.massifdb.catalog.SystemSchemas;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/// A system table whose rows follow from the catalog. They are built once for a catalog snapshot
+/// and shared by all sessions, and a read by one of the [#keys] builds only the rows about the
+/// objects that the key leads to.
+///
+/// [#fill] therefore adds the rows of just those objects that its [RowSet] wants, and gets a
+/// database without a session. A value that depends on the role, the search path, statistics or the
+/// time is set with [RowSet.Row#setOnRead].
+public abstract class CatalogTable extends ListedTable {
+  /// The system's own relations, as a number of objects.
+  private static final int SYSTEM_OBJECTS = 100;
+
+  private final double rowsPerObject;
+  private final List<SystemKey> keys;
+  private volatile @Nullable IndexedRows builtIn;
+
+  /// @param rowsPerObject how many rows a typical schema has for each of its tables, views,
+  ///   sequences, types and routines
+  public CatalogTable(String schema, String name, double rowsPerObject, SystemKey... keys) {
+    super(schema, name);
+    this.rowsPerObject = rowsPerObject;
+    this.keys = List.of(keys);
+  }
+
+  /// A table of `pg_catalog`.
+  public CatalogTable(String name, double rowsPerObject, SystemKey... keys) {
+    this(SystemSchemas.PG_CATALOG, name, rowsPerObject, keys);
+  }
+
+  /// Adds the rows that are the same in every database. They are built once in a process.
+  protected void fillBuiltIn(RowSet rows) {}
+
+  /// Those of these built-in rows that the database has, as it has them. No key may change.
+  protected List<List<@Nullable Object>> inDatabase(
+      List<List<@Nullable Object>> builtInRows, DatabaseView database) {
+    return builtInRows;
+  }
+
+  @Override
+  public final List<SystemKey> keys() {
+    return keys;
+  }
+
+  @Override
+  public final double expectedRows(int objects) {
+    return Math.max(1, builtIn().all().size() + rowsPerObject * (objects + SYSTEM_OBJECTS));
+  }
+
+  @Override
+  public final double expectedRows(int objects, SystemKey key) {
+    if (key.lookup() == ObjectLookup.IN_SCHEMA) {
+      return Math.max(1, expectedRows(objects) / 2);
+    }
+    // About half of the objects are tables, which have most of the rows.
+    return key.unique() ? 1 : Math.max(1, 2 * rowsPerObject);
+  }
+
+  @Override
+  public final List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
+    DatabaseCache cache = DatabaseCache.of(context.catalog(), context.databaseId());
+    return forSession(whole(cache).all(), context, ordinals);
+  }
+
+  @Override
+  public final List<List<@Nullable Object>> rows(
+      SystemContext context, List<Integer> ordinals, SystemKey key, KeyValues values) {
+    DatabaseCache cache = DatabaseCache.of(context.catalog(), context.databaseId());
+    int column = ordinal(key.column());
+    // The hash indexes of a whole table do not find prefixes.
+    boolean hashed = values instanceof KeyValues.OneOf && cache.wholeIfBuilt(this) != null;
+    SortedSet<Long> objects = hashed ? null : key.lookup().objects(values, cache.database());
+    List<List<@Nullable Object>> found = new ArrayList<>();
+    if (objects == null) {
+      whole(cache).addMatches(column, values, found);
+    } else {
+      builtIn().addMatches(column, values, found);
+      found = new ArrayList<>(inDatabase(found, cache.database()));
+      for (long object : objects) {
+        part(object, cache).addMatches(column, values, found);
+      }
+    }
+    return forSession(found, context, ordinals);
+  }
+
+  private IndexedRows builtIn() {
+    IndexedRows known = builtIn;
+    if (known == null) {
+      RowSet rows = rowSet(allOrdinals(), RowSet.EVERYTHING);
+      fillBuiltIn(rows);
+      known = IndexedRows.of(rows.rows());
+      builtIn = known;
+    }
+    return known;
+  }
+
+  private IndexedRows whole(DatabaseCache cache) {
+    return part(RowSet.EVERYTHING, cache);
+  }
+
+  private IndexedRows part(long object, DatabaseCache cache) {
+    return cache.rows(
+        this,
+        object,
+        () -> {
+          RowSet rows = rowSet(allOrdinals(), object);
+          if (object == RowSet.EVERYTHING) {
+            rows.addAll(inDatabase(builtIn().all(), cache.database()));
+          }
+          fill(rows, cache.database());
+          return IndexedRows.of(rows.rows());
+        });
+  }
+
+  /// Computes the values that were left for the read, in copies of the shared rows.
+  private static List<List<@Nullable Object>> forSession(
+      List<List<@Nullable Object>> shared, SystemContext context, List<Integer> ordinals) {
+    DatabaseView database = new DatabaseView(context);
+    List<List<@Nullable Object>> rows = new ArrayList<>(shared.size());
+    for (List<@Nullable Object> row : shared) {
+      List<@Nullable Object> copy = null;
+      for (int ordinal : ordinals) {
+        if (row.get(ordinal) instanceof RowSet.OnRead(var value)) {
+          copy = copy == null ? new ArrayList<>(row) : copy;
+          copy.set(ordinal, RowSet.datum(value.apply(database)));
+        }
+      }
+      rows.add(copy == null ? row : copy);
+    }
+    return rows;
+  }
+}
