@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import org.apache.calcite.plan.RelOptCluster;
 
-/// Makes physical plans. Pure: the same statement, catalogue, statistics and settings give the same
-/// plan. Confined to one thread.
+/// Makes physical plans. Pure: the same statement, catalogue, statistics, settings and answers
+/// about values (`peek.Peeking`) give the same plan. Confined to one thread.
 ///
 /// Rules rewrite the algebra ([Phases]); then one walk over the tree builds the plan
 /// ([RelTranslator]): it pushes conditions and needed columns down, orders joins ([JoinOrder]),

@@ -10,6 +10,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.metadata.Metadata;
+import io.massifdb.planner.peek.DecidedConditions;
 import io.massifdb.planner.phase.Phases;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PartitionedKey;
@@ -61,7 +62,8 @@ public final class QueryPlanner {
   }
 
   public PhysicalPlan plan(BoundQuery query) {
-    return translator(settings.allows(Technique.DECORRELATION)).root(query.rows(), query.names());
+    RelNode rows = new DecidedConditions(cluster.getRexBuilder(), rex).of(query.rows());
+    return translator(settings.allows(Technique.DECORRELATION)).root(rows, query.names());
   }
 
   /// Sub-queries of a single row gain nothing from becoming joins.

@@ -11,6 +11,11 @@ public interface Statistics {
   /// What is known of a table.
   TableStatistics table(long tableId);
 
+  /// Changes whenever [#table] begins to give another object for some table.
+  default long version() {
+    return 0;
+  }
+
   /// Estimated number of rows of a table.
   default double rowCount(long tableId) {
     return table(tableId).rows();

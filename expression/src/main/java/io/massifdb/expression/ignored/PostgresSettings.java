@@ -20,6 +20,7 @@ final class PostgresSettings {
     table.thatChangeResults();
     table.thatHaveNoEffect();
     table.add("log_min_duration_statement integer -1 -1 max ms", null, null);
+    table.add("plan_cache_mode enum auto auto,force_generic_plan,force_custom_plan", null, null);
     return List.copyOf(table.settings);
   }
 
@@ -91,7 +92,6 @@ final class PostgresSettings {
         parallel_leader_participation bool on
         parallel_setup_cost real 1000 0 max
         parallel_tuple_cost real 0.1 0 max
-        plan_cache_mode enum auto auto,force_generic_plan,force_custom_plan
         random_page_cost real 4 0 max
         recursive_worktable_factor real 10 0.001 1e+06
         seq_page_cost real 1 0 max

@@ -8,14 +8,18 @@ import io.massifdb.expression.Expression.In;
 import io.massifdb.expression.Expression.IsNull;
 import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.Expression.Or;
+import io.massifdb.expression.Expression.Quantified;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.peek.ColumnShare;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.statistics.ColumnStatistics;
-import io.massifdb.planner.statistics.ValueKey;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// there are any, else by rules of thumb in the spirit of PostgreSQL's defaults.
 public final class Selectivity {
   static final double EQUAL = 0.01;
-  static final double RANGE = 0.33;
-
-  /// Who names both ends mostly wants little of a table; PostgreSQL guesses the same.
-  private static final double BOTH_BOUNDS = 0.005;
 
   private static final double LIKE = 0.05;
 
@@ -34,6 +34,9 @@ public final class Selectivity {
   private static final double BETWEEN_MIN = 0.0001;
 
   private static final double OTHER = 0.25;
+
+  /// A list of values is taken to keep at most this share of a column without statistics.
+  private static final double LIST_MAX = 0.5;
 
   private final IntFunction<@Nullable ColumnStatistics> columns;
 
@@ -49,72 +52,73 @@ public final class Selectivity {
 
   public double of(@Nullable Expression condition) {
     double share = 1;
-    Map<Column, Between> bounded = new HashMap<>();
+    Map<Expression, ColumnSpan.Range> bounded = new LinkedHashMap<>();
     for (Expression conjunct : ExpressionTree.conjuncts(condition)) {
-      Column column = boundedColumn(conjunct);
-      if (column == null) {
+      Bound bound = Bound.of(conjunct);
+      if (bound == null || statistics(bound.operand()) == null || bound.readsRow()) {
         share *= conjunct(conjunct);
       } else {
-        bounded.merge(column, between(column, (Call) conjunct), Between::and);
+        bounded.merge(bound.operand(), bound.range(), (a, b) -> both(bound.operand(), a, b));
       }
     }
-    for (Map.Entry<Column, Between> entry : bounded.entrySet()) {
-      ColumnStatistics known = statistics(entry.getKey());
-      share *= entry.getValue().share(known == null ? 0 : known.nullFraction());
+    for (Map.Entry<Expression, ColumnSpan.Range> entry : bounded.entrySet()) {
+      ColumnSpan.Range range = entry.getValue();
+      boolean isBetween = range.lower() != null && range.upper() != null;
+      share *= Math.max(span(entry.getKey(), range), isBetween ? BETWEEN_MIN : 0);
     }
     return share;
   }
 
-  /// Shares of the rows above the highest lower bound of a column, and below the lowest upper one;
-  /// 1 without such a bound.
-  private record Between(double above, double below) {
-    Between and(Between other) {
-      return new Between(Math.min(above, other.above), Math.min(below, other.below));
+  /// A comparison by `<`, `<=`, `>` or `>=`, as a range of its operand that is open at one end.
+  private record Bound(Expression operand, ColumnSpan.Range range, Expression value) {
+    static @Nullable Bound of(Expression conjunct) {
+      if (!(conjunct instanceof Call call) || call.arguments().size() != 2) {
+        return null;
+      }
+      String name = call.function().name();
+      if (!(name.equals("<") || name.equals("<=") || name.equals(">") || name.equals(">="))) {
+        return null;
+      }
+      boolean mirrored = isMirrored(call);
+      Expression value = call.arguments().get(mirrored ? 0 : 1);
+      boolean inclusive = name.endsWith("=");
+      return new Bound(
+          call.arguments().get(mirrored ? 1 : 0),
+          name.startsWith("<") == mirrored
+              ? new ColumnSpan.Range(value, inclusive, null, false)
+              : new ColumnSpan.Range(null, false, value, inclusive),
+          value);
     }
 
-    double share(double nulls) {
-      boolean both = above < 1 && below < 1;
-      return both ? Math.max(above + below - (1 - nulls), BETWEEN_MIN) : Math.min(above, below);
+    boolean readsRow() {
+      return ExpressionTree.hasColumns(value);
     }
   }
 
-  private Between between(Column column, Call comparison) {
-    double share = conjunct(comparison);
-    boolean isUpper =
-        comparison.function().name().startsWith("<")
-            == comparison.arguments().get(0).equals(column);
-    return isUpper ? new Between(1, share) : new Between(share, 1);
+  private static boolean isMirrored(Call comparison) {
+    return !(bare(comparison.arguments().get(0)) instanceof Column)
+        && bare(comparison.arguments().get(1)) instanceof Column;
   }
 
-  /// The column of a comparison with a bound, where its statistics tell what is beyond the bound.
-  private @Nullable Column boundedColumn(Expression conjunct) {
-    if (!(conjunct instanceof Call call) || call.arguments().size() != 2) {
-      return null;
-    }
-    boolean isBound =
-        switch (call.function().name()) {
-          case "<", "<=", ">", ">=" -> true;
-          default -> false;
-        };
-    Expression left = call.arguments().get(0);
-    Expression right = call.arguments().get(1);
-    Column column = left instanceof Column one ? one : right instanceof Column other ? other : null;
-    return isBound
-            && column != null
-            && statistics(column) != null
-            && key(column.equals(left) ? right : left, column.type()) != null
-        ? column
-        : null;
+  /// The range with one more bound. Of two bounds on one side the tighter one counts.
+  private ColumnSpan.Range both(Expression column, ColumnSpan.Range range, ColumnSpan.Range more) {
+    boolean isLower = more.lower() != null;
+    ColumnSpan.Range low = isLower ? more : range;
+    ColumnSpan.Range high = isLower ? range : more;
+    ColumnSpan.Range merged =
+        new ColumnSpan.Range(
+            low.lower(), low.lowerInclusive(), high.upper(), high.upperInclusive());
+    boolean replaces = (isLower ? range.lower() : range.upper()) != null;
+    return replaces && span(column, range) <= span(column, merged) ? range : merged;
   }
 
   private double conjunct(Expression conjunct) {
     return switch (conjunct) {
       case Call call when call.arguments().size() == 2 -> comparison(call);
-      case In in -> in(in);
-      case IsNull isNull -> {
-        ColumnStatistics column = statistics(isNull.operand());
-        yield column == null ? EQUAL : column.nullFraction();
-      }
+      case In in -> list(in.operand(), new ColumnSpan.Points(in.list()));
+      case Quantified any when !any.all() && any.operator().name().equals("=") ->
+          list(any.operand(), new ColumnSpan.Elements(any.array()));
+      case IsNull isNull -> span(isNull.operand(), new ColumnSpan.Null());
       case Not not -> Math.max(0, 1 - conjunct(not.operand()));
       case Or or -> {
         double none = 1;
@@ -130,88 +134,64 @@ public final class Selectivity {
   }
 
   private @Nullable ColumnStatistics statistics(Expression expression) {
-    return expression instanceof Column column ? columns.apply(column.index()) : null;
+    return bare(expression) instanceof Column column ? columns.apply(column.index()) : null;
+  }
+
+  /// Without a cast that keeps the values and their order, as that of a `varchar` to `text` does.
+  private static Expression bare(Expression value) {
+    if (value instanceof Expression.Cast(Column column, SqlType to, _)) {
+      SqlType from = column.type();
+      boolean keeps =
+          (from.kind().isInteger() && to.kind().isInteger())
+              || (from.kind() == TypeKind.VARCHAR
+                  && to.kind() == TypeKind.TEXT
+                  && Objects.equals(from.collation(), to.collation()));
+      return keeps ? column : value;
+    }
+    return value;
   }
 
   private double comparison(Call call) {
-    Expression left = call.arguments().get(0);
-    Expression right = call.arguments().get(1);
-    boolean mirrored = !(left instanceof Column) && right instanceof Column;
-    Expression column = mirrored ? right : left;
-    Expression bound = mirrored ? left : right;
+    Bound bound = Bound.of(call);
+    if (bound != null) {
+      return span(bound.operand(), bound.range());
+    }
+    boolean mirrored = isMirrored(call);
+    Expression column = call.arguments().get(mirrored ? 1 : 0);
+    Expression value = call.arguments().get(mirrored ? 0 : 1);
     return switch (call.function().name()) {
-      case "=" -> equal(column, bound);
-      case "<>" -> {
-        ColumnStatistics known = statistics(column);
-        double nulls = known == null ? 0 : known.nullFraction();
-        yield Math.max(0, 1 - nulls - equal(column, bound));
-      }
-      case "<", "<=" -> mirrored ? above(column, bound) : below(column, bound);
-      case ">", ">=" -> mirrored ? below(column, bound) : above(column, bound);
+      case "=" -> equal(column, value);
+      case "<>" -> Math.max(0, present(column) - equal(column, value));
       case "~~", "~~*" -> LIKE;
       case "!~~", "!~~*" -> 1 - LIKE;
       default -> OTHER;
     };
   }
 
-  private double equal(Expression column, Expression bound) {
+  /// The share of the rows in which it is not NULL.
+  private double present(Expression column) {
+    ColumnStatistics known = statistics(column);
+    return known == null ? 1 : 1 - known.nullFraction();
+  }
+
+  private double equal(Expression column, Expression value) {
+    if (!(bare(value) instanceof Column other)) {
+      return span(column, new ColumnSpan.Points(List.of(value)));
+    }
+    if (other.equals(bare(column))) {
+      return present(column);
+    }
     ColumnStatistics known = statistics(column);
     if (known == null) {
       return EQUAL;
     }
-    if (bound instanceof Column other) {
-      ColumnStatistics otherKnown = columns.apply(other.index());
-      double distinct = otherKnown == null ? 1 : otherKnown.distinct();
-      return 1 / Math.max(1, Math.max(known.distinct(), distinct));
-    }
-    byte[] key = key(bound, column.type());
-    return key == null ? known.equalUnknown() : known.equal(key);
+    ColumnStatistics otherKnown = statistics(other);
+    double distinct = otherKnown == null ? 1 : otherKnown.distinct();
+    return 1 / Math.max(1, Math.max(known.distinct(), distinct));
   }
 
-  private double in(In in) {
-    double share = 0;
-    for (Expression value : in.list()) {
-      share += equal(in.operand(), value);
-    }
-    return statistics(in.operand()) == null ? Math.min(0.5, share) : Math.min(1, share);
-  }
-
-  private double below(Expression column, Expression bound) {
-    ColumnStatistics known = statistics(column);
-    byte[] key = known == null ? null : key(bound, column.type());
-    return known == null || key == null ? RANGE : known.below(key);
-  }
-
-  private double above(Expression column, Expression bound) {
-    ColumnStatistics known = statistics(column);
-    byte[] key = known == null ? null : key(bound, column.type());
-    return known == null || key == null
-        ? RANGE
-        : Math.max(0, 1 - known.nullFraction() - known.below(key));
-  }
-
-  /// The key form of a constant, null when it is not known now or not comparable in this form.
-  private static byte @Nullable [] key(Expression bound, SqlType type) {
-    if (!(bound instanceof Constant constant)) {
-      return null;
-    }
-    Object value = constant.value();
-    boolean comparable =
-        constant.type().sameKind(type)
-            || (constant.type().kind().isInteger() && type.kind().isInteger())
-            || (constant.type().kind().isText() && type.kind().isText());
-    return value == null || !comparable || !fits(value, type) ? null : ValueKey.of(value, type);
-  }
-
-  private static boolean fits(Object value, SqlType type) {
-    if (!(value instanceof Long number)) {
-      return true;
-    }
-    return switch (type.kind()) {
-      case INT2 -> number == (short) number.longValue();
-      case INT4 -> number == (int) number.longValue();
-      default -> true;
-    };
+  private double list(Expression operand, ColumnSpan values) {
+    return Math.min(statistics(operand) == null ? LIST_MAX : 1, span(operand, values));
   }
 
   // ---- spans
@@ -222,38 +202,26 @@ public final class Selectivity {
   double of(List<ColumnSpan> spans, List<SqlType> types) {
     double share = 1;
     for (int i = 0; i < spans.size(); i++) {
-      Column column = new Column(i, types.get(i));
-      share *=
-          switch (spans.get(i)) {
-            case ColumnSpan.Points points ->
-                Math.min(
-                    1, points.values().stream().mapToDouble(value -> equal(column, value)).sum());
-            case ColumnSpan.Elements _ -> {
-              ColumnStatistics known = statistics(column);
-              yield Math.min(1, 10 * (known == null ? EQUAL : known.equalUnknown()));
-            }
-            case ColumnSpan.Each _ -> 1;
-            case ColumnSpan.Null _ -> conjunct(new IsNull(column));
-            case ColumnSpan.Range range -> range(column, range);
-          };
+      share *= span(new Column(i, types.get(i)), spans.get(i));
     }
     return share;
   }
 
-  private double range(Column column, ColumnSpan.Range range) {
-    Expression lower = range.lower();
-    Expression upper = range.upper();
-    if (lower != null && upper != null) {
-      ColumnStatistics known = statistics(column);
-      byte[] from = key(lower, column.type());
-      byte[] to = key(upper, column.type());
-      return known == null || from == null || to == null
-          ? BOTH_BOUNDS
-          : Math.max(0, known.below(to) - known.below(from) + known.equal(from));
+  private double span(Expression operand, ColumnSpan span) {
+    ColumnStatistics known = statistics(operand);
+    if (known != null) {
+      return Peeking.share(new ColumnShare(known, bare(operand).type(), span));
     }
-    if (lower != null) {
-      return above(column, lower);
-    }
-    return upper != null ? below(column, upper) : 1 - conjunct(new IsNull(column));
+    return switch (span) {
+      case ColumnSpan.Points points -> Math.min(1, points.values().size() * EQUAL);
+      case ColumnSpan.Elements elements ->
+          Math.min(1, Peeking.count(elements.array(), ColumnShare.ELEMENTS) * EQUAL);
+      case ColumnSpan.Each _ -> 1;
+      case ColumnSpan.Null _ -> EQUAL;
+      case ColumnSpan.Range range when range.lower() != null && range.upper() != null ->
+          ColumnShare.BOTH_BOUNDS;
+      case ColumnSpan.Range range ->
+          range.lower() == null && range.upper() == null ? 1 - EQUAL : ColumnShare.ONE_BOUND;
+    };
   }
 }

@@ -4,8 +4,12 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.statistics.ColumnStatistics;
+import io.massifdb.planner.translate.ConstantFolder;
+import io.massifdb.planner.translate.RexTranslator;
+import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -57,9 +61,7 @@ final class RowCounts implements BuiltInMetadata.RowCount.Handler {
               query.getRowCount(filter.getInput())
                   * share(filter.getInput(), filter.getCondition(), query);
           case Sort sort when sort.fetch != null ->
-              Math.min(
-                  query.getRowCount(sort.getInput()),
-                  Trees.count(sort.fetch) < 0 ? UNKNOWN_ROWS : (double) Trees.count(sort.fetch));
+              Math.min(query.getRowCount(sort.getInput()), limit(sort, sort.fetch));
           case Aggregate aggregate -> groups(aggregate, query.getRowCount(aggregate.getInput()));
           case Join join -> join(join, query);
           case Correlate correlate ->
@@ -69,6 +71,14 @@ final class RowCounts implements BuiltInMetadata.RowCount.Handler {
               node.getInputs().isEmpty() ? UNKNOWN_ROWS : query.getRowCount(node.getInput(0));
         };
     return Math.max(1, rows);
+  }
+
+  private static double limit(Sort sort, RexNode fetch) {
+    if (Trees.hasSubQuery(fetch)) {
+      return UNKNOWN_ROWS;
+    }
+    RexTranslator rex = new RexTranslator(sort.getCluster().getRexBuilder());
+    return Peeking.count(ConstantFolder.fold(rex.translate(fetch, List.of())), UNKNOWN_ROWS);
   }
 
   private double groups(Aggregate aggregate, double rows) {

@@ -18,6 +18,8 @@ public record ColumnStatistics(
     double correlation,
     List<CommonValue> common,
     List<byte[]> bounds) {
+  private static final double SKEW = 4;
+
   /// @param fraction share of all rows
   public record CommonValue(byte[] key, double fraction) {}
 
@@ -27,7 +29,11 @@ public record ColumnStatistics(
   }
 
   private double commonFraction() {
-    return common.stream().mapToDouble(CommonValue::fraction).sum();
+    double sum = 0;
+    for (CommonValue value : common) {
+      sum += value.fraction();
+    }
+    return sum;
   }
 
   private double otherFraction() {
@@ -46,6 +52,23 @@ public record ColumnStatistics(
         return value.fraction();
       }
     }
+    return equalUncommon();
+  }
+
+  /// Whether the share of a value depends much on which value it is.
+  public boolean isSkewed() {
+    return !common.isEmpty() && common.getFirst().fraction() > SKEW * equalUncommon();
+  }
+
+  /// The statistics of a table that has grown by a factor. A column whose values were mostly
+  /// different is taken to go on so.
+  ColumnStatistics grown(double rows, double factor) {
+    return distinct < rows / 10
+        ? this
+        : new ColumnStatistics(nullFraction, distinct * factor, correlation, common, bounds);
+  }
+
+  private double equalUncommon() {
     double others = distinct - common.size();
     return others < 1 ? 0 : otherFraction() / others;
   }

@@ -21,6 +21,17 @@ public record TableStatistics(double rows, Map<Integer, ColumnStatistics> column
     return new TableStatistics(rows, Map.of());
   }
 
+  /// The best guess for the table after it has grown to so many rows. A sample of less than a tenth
+  /// of them says nothing about the columns any more.
+  public TableStatistics grownTo(double now) {
+    if (now > 10 * rows) {
+      return ofRows(now);
+    }
+    Map<Integer, ColumnStatistics> grown = new TreeMap<>(columns);
+    grown.replaceAll((_, column) -> column.grown(rows, now / rows));
+    return new TableStatistics(now, grown);
+  }
+
   public @Nullable ColumnStatistics column(int columnId) {
     return columns.get(columnId);
   }

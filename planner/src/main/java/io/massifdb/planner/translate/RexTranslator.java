@@ -15,7 +15,6 @@ import io.massifdb.expression.Expression.IsDistinct;
 import io.massifdb.expression.Expression.IsNull;
 import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.Expression.Or;
-import io.massifdb.expression.Expression.Parameter;
 import io.massifdb.expression.Expression.Quantified;
 import io.massifdb.expression.Expression.RowConstructor;
 import io.massifdb.expression.Expression.When;
@@ -26,6 +25,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.sqlfrontend.algebra.LetCalls;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.QuantifiedOperator;
@@ -73,7 +73,7 @@ public final class RexTranslator {
       case RexInputRef ref -> new Column(ref.getIndex(), inputTypes.get(ref.getIndex()));
       case RexLiteral literal -> Literals.constant(literal);
       case RexDynamicParam parameter ->
-          new Parameter(parameter.getIndex(), RelTypes.toSqlType(parameter.getType()));
+          Peeking.parameter(parameter.getIndex(), RelTypes.toSqlType(parameter.getType()));
       case RexFieldAccess access -> fieldAccess(access);
       case RexCall call -> call(call, inputTypes);
       default ->

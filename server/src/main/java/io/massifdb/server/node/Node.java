@@ -486,7 +486,7 @@ public final class Node implements ClusterService, AutoCloseable {
   private SqlServices services(Metrics metrics, NodeSettings settings, NodeAddresses addresses)
       throws IOException {
     PlanCache plans = new PlanCache(metrics);
-    StatisticsStore statistics = new StatisticsStore(catalog.entries(), plans::clear);
+    StatisticsStore statistics = new StatisticsStore(catalog.entries());
     MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
     SpillSpace spill = SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES);
     NodeUsage usage =
@@ -517,7 +517,7 @@ public final class Node implements ClusterService, AutoCloseable {
             clusterSettings,
             identity.clusterId(),
             seams.random().split("backups")),
-        new StatementPlanner(SystemTables.standard(), statistics),
+        new StatementPlanner(SystemTables.standard(), statistics.forPlanner()),
         plans,
         statistics,
         new TableSampler(transactions, memory, spill, seams.random().split("statistics")),

@@ -120,7 +120,6 @@ public final class TableLoad implements AutoCloseable {
       existing.finish(() -> executor.beginInsert(statement));
     }
     executor.consequences(unchecked);
-    executor.noteChanges(inserter.plan().table().tableId(), rows);
     return rows;
   }
 

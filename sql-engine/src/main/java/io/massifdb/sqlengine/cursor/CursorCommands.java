@@ -188,7 +188,10 @@ public final class CursorCommands {
   /** The rows of a cursor that is being declared. */
   private CursorRows cursorRows(Portal portal, boolean keeps) {
     ParsedStatement parsed = Objects.requireNonNull(portal.statement().parsed());
-    PlannedStatement plan = executor.plans().of(parsed.forCursor(), portal.statement().given());
+    PlannedStatement plan =
+        executor
+            .plans()
+            .forCursor(parsed.forCursor(), portal.statement().given(), portal.parameters());
     executor.requireRights(plan);
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
     transaction.seen(); // a restart of the transaction would lose the cursor

@@ -80,7 +80,7 @@ public final class RoutineCursors {
   }
 
   private void stream(Portal portal, NestedStatement query, Bindings bindings) {
-    PlannedStatement plan = nested.plan(query.forCursor(), bindings);
+    PlannedStatement plan = nested.forRun(query.forCursor(), bindings);
     ResultCursor source = nested.open(plan, bindings);
     portal.knowColumns(CursorShape.of(plan.columns()).shown());
     portal.keep(

@@ -8,7 +8,6 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.memory.MemoryBudget;
-import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.spill.RowSpool;
@@ -25,7 +24,6 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.plan.Pruning;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.authorization.PolicyInputs;
@@ -47,13 +45,11 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.bind.Access;
 import io.massifdb.txnlayer.Transaction;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +81,7 @@ public final class PlanExecutor {
     this.services = services;
     this.transaction = transaction;
     this.resources = resources;
-    this.plans = new SessionPlans(session, services, transaction);
+    this.plans = new SessionPlans(session, services, transaction, this::evaluation);
     this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
     this.journal = new SessionJournal(transaction, services.settings());
     this.policyInputs = new PolicyInputs(transaction, services.history());
@@ -135,10 +131,6 @@ public final class PlanExecutor {
 
   public EvaluationContext evaluation(List<@Nullable Object> parameters) {
     return new SessionEvaluation(session, services, transaction, resources, parameters);
-  }
-
-  public Supplier<Pruning.Values> pruning(List<? extends @Nullable Object> parameters) {
-    return () -> KnownValues.of(evaluation(new ArrayList<>(parameters)));
   }
 
   public MemoryBudget memoryBudget() {
@@ -362,10 +354,6 @@ public final class PlanExecutor {
         queued.fire(it -> deferred.isDeferred(it.oid(), it.timing()), deferred.triggers());
       }
     }
-  }
-
-  public void noteChanges(long tableId, long rows) {
-    services.statistics().noteChanges(tableId, rows);
   }
 
   public void forEachBatch(

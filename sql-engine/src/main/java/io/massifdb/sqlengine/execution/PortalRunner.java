@@ -9,9 +9,9 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -58,11 +58,14 @@ public final class PortalRunner {
   public void run(Portal portal, ParsedStatement parsed, int maxRows) {
     executor.statement().executes(parsed.sql());
     opener.begin(parsed);
-    runPlanned(
-        portal,
-        executor.plans().of(portal.statement(), parsed, executor.pruning(portal.parameters())),
-        maxRows,
-        false);
+    SessionPlans plans = executor.plans();
+    // A portal that resumes keeps its operators, so any plan tells what it needs to know.
+    PlannedStatement plan =
+        portal.cursor() == null
+            ? plans.forRun(parsed, portal.statement().given(), portal.parameters())
+            : plans.generic(parsed, portal.statement().given(), portal.parameters());
+    portal.statement().requireSameResult(plan.columns());
+    runPlanned(portal, plan, maxRows, false);
   }
 
   /** Runs a plan of a simple query to its end, and describes its rows. */
@@ -102,18 +105,11 @@ public final class PortalRunner {
       writer.portalSuspended();
     } else {
       String tag = ended == null ? "SELECT 0" : ended.commandTag();
-      noteChanges(plan.plan(), ended);
       portal.finish();
       writer.commandComplete(tag);
     }
     if (transaction.inBlock()) {
       transaction.seen();
-    }
-  }
-
-  private void noteChanges(PhysicalPlan plan, @Nullable ResultCursor ended) {
-    if (plan instanceof PhysicalPlan.Mutation mutation && ended != null) {
-      executor.noteChanges(mutation.table().tableId(), ended.rowCount());
     }
   }
 

@@ -7,6 +7,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.explain.Explanation;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
@@ -87,12 +88,7 @@ public final class Explainer {
   /** The rows of the answer. ANALYZE measures {@code atEnd} as a part of the statement. */
   List<String> explain(ParsedStatement inner, Arguments arguments, Runnable atEnd) {
     long started = nanos();
-    PlannedStatement plan =
-        arguments.values().isEmpty()
-            ? executor.plans().of(inner, arguments.types())
-            : executor
-                .plans()
-                .pruned(inner, arguments.types(), executor.pruning(arguments.values()));
+    PlannedStatement plan = executor.plans().forRun(inner, arguments.types(), arguments.values());
     executor.requireRights(plan);
     double planningMillis = (nanos() - started) / 1e6;
     PlanProfile profile = new PlanProfile(this::nanos);
@@ -110,8 +106,14 @@ public final class Explainer {
       times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
     }
     Explanation explanation =
-        Explanation.of(
-            plan.plan(), Planner.estimator(services.planner().statistics()), profile::run, costs);
+        Peeking.estimating(
+            executor.plans().visibleValues(arguments.values()),
+            () ->
+                Explanation.of(
+                    plan.plan(),
+                    Planner.estimator(services.planner().statistics()),
+                    profile::run,
+                    costs));
     if (json) {
       List<String> members = new ArrayList<>(triggers.json());
       times.forEach(it -> members.add('"' + it.getKey() + "\": " + millis(it)));

@@ -73,9 +73,6 @@ final class NestedQuery {
       Outcome outcome;
       try (ResultCursor cursor = run.cursor()) {
         outcome = outcome(cursor.rowCount(), cursor.commandTag());
-        if (plan.plan() instanceof PhysicalPlan.Mutation mutation) {
-          executor.noteChanges(mutation.table().tableId(), outcome.rows());
-        }
         executor.consequences(cursor.references());
       }
       deliver(rows.reader(), sink);

@@ -118,13 +118,23 @@ public final class NestedStatement {
         : variants.getLast().uses.stream().map(Use::parameter).distinct().sorted().toList();
   }
 
+  /** The generic plan, which tells the statement's types. */
   PlannedStatement plan(Bindings bindings, SessionPlans plans) {
+    return kept(bindings, plans).plan();
+  }
+
+  /** The plan for the present values of the variables. */
+  PlannedStatement forRun(Bindings bindings, SessionPlans plans) {
+    return plans.forRun(kept(bindings, plans), parsed, bindings.names(), bindings.values());
+  }
+
+  private KeptPlan kept(Bindings bindings, SessionPlans plans) {
     for (int i = variants.size() - 1; i >= 0; i--) {
       Variant variant = variants.get(i);
       KeptPlan kept = variant.kept;
       if (kept != null && plans.isOfCurrentRole(kept) && variant.fits(bindings)) {
         if (plans.isCurrent(kept)) {
-          return kept.plan();
+          return kept;
         }
         variants.remove(i);
       }
@@ -132,7 +142,7 @@ public final class NestedStatement {
     return planAnew(bindings, plans);
   }
 
-  private PlannedStatement planAnew(Bindings bindings, SessionPlans plans) {
+  private KeptPlan planAnew(Bindings bindings, SessionPlans plans) {
     if (parsed.parameterCount() > bindings.types().size()) {
       throw new SqlException(
           SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + parsed.parameterCount());
@@ -149,6 +159,6 @@ public final class NestedStatement {
       variants.removeFirst();
     }
     variants.add(variant);
-    return kept.plan();
+    return kept;
   }
 }

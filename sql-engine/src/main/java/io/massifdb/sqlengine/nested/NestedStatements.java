@@ -162,6 +162,11 @@ public final class NestedStatements {
     return executor.plans().locked(() -> statement.plan(bindings, executor.plans()));
   }
 
+  /** The same for one run with the values of the bindings. */
+  public PlannedStatement forRun(NestedStatement statement, Bindings bindings) {
+    return executor.plans().locked(() -> statement.forRun(bindings, executor.plans()));
+  }
+
   /** Runs any statement, in a call of {@link #within}. */
   public Outcome run(NestedStatement statement, Bindings bindings, RowSink sink) {
     statement.parsed().ignored().forEach(writer::ignored);
@@ -174,7 +179,7 @@ public final class NestedStatements {
     long wanted = sink.wanted();
     boolean firstOnly = wanted == 1 || wanted == 2;
     PlannedStatement plan =
-        plan(firstOnly ? statement.forFirstRows((int) wanted) : statement, bindings);
+        forRun(firstOnly ? statement.forFirstRows((int) wanted) : statement, bindings);
     NestedQuery query = query(plan, bindings);
     return plan.plan().isReadOnly() && sink.pause() != RowSink.Pause.COMMITS
         ? query.stream(sink)

@@ -12,14 +12,16 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.metrics.Metrics;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The plans of a node, shared by its sessions and bounded by the length of their texts and the
  * number of their tables. A plan is used under the catalog version that it was made for, and under
- * later ones in which everything that it asked the catalog for is unchanged.
+ * later ones in which everything that it asked the catalog for is unchanged. It also ends with the
+ * statistics that it was made with. The plans here are generic; those for particular values hang on
+ * them ({@link PlanVariants}).
  *
  * <p>Beside the plans of whole texts stand those of <b>shapes</b>: statements without their
  * constants. A shape is learnt in two steps, so that a statement that comes once costs nothing: the
@@ -37,9 +39,9 @@ public final class PlanCache {
   /** A short text may stand for a plan of each of a thousand partitions. */
   private static final int WEIGHT_PER_TABLE = 256;
 
-  private final Cache<Key, PlannedStatement> plans = cache(PlanCache::furtherTables);
+  private final Cache<Key, PlannedStatement> plans = cache(plan -> plan);
   private final Cache<Key, Shape> shapes =
-      cache(shape -> shape instanceof Shape.Known(var plan) ? furtherTables(plan) : 0);
+      cache(shape -> shape instanceof Shape.Known(var plan) ? plan : null);
   private final ReadProfiles readProfiles = new ReadProfiles();
   private final Metrics metrics;
 
@@ -47,16 +49,18 @@ public final class PlanCache {
     this.metrics = metrics;
   }
 
-  private static int furtherTables(PlannedStatement plan) {
-    return Math.max(0, plan.tables().size() - 1);
+  private static int weight(Key key, @Nullable PlannedStatement plan) {
+    long one = WEIGHT_MIN + 16L * key.sql().length();
+    long all =
+        plan == null
+            ? one
+            : (one + (long) WEIGHT_PER_TABLE * Math.max(0, plan.tables().size() - 1))
+                * (1 + plan.variants().size());
+    return Math.clamp(all, 0, Integer.MAX_VALUE);
   }
 
-  private static <V> Cache<Key, V> cache(ToIntFunction<V> furtherTables) {
-    Weigher<Key, V> weigher =
-        (key, value) ->
-            WEIGHT_MIN
-                + 16 * key.sql().length()
-                + WEIGHT_PER_TABLE * furtherTables.applyAsInt(value);
+  private static <V> Cache<Key, V> cache(Function<V, @Nullable PlannedStatement> planOf) {
+    Weigher<Key, V> weigher = (key, value) -> weight(key, planOf.apply(value));
     return Caffeine.newBuilder()
         .maximumWeight(WEIGHT_MAX)
         .weigher(weigher)
@@ -110,10 +114,11 @@ public final class PlanCache {
     PlannedStatement known = common != null ? common : plans.getIfPresent(key);
     PlannedStatement valid = known == null ? null : known.in(catalog);
     metrics.planCacheLookup(valid != null);
+    boolean isNew = valid == null;
     if (valid == null) {
       valid = planner.get();
     }
-    if (known == null || known.catalogVersion() != valid.catalogVersion()) {
+    if (isNew || known == null || known.catalogVersion() != valid.catalogVersion()) {
       if (common != null && valid.isPersonal()) {
         plans.invalidate(key.shared());
       }
@@ -224,9 +229,18 @@ public final class PlanCache {
     return readProfiles;
   }
 
-  /** The planner would choose differently now. */
-  public void clear() {
-    plans.invalidateAll();
-    shapes.invalidateAll();
+  /** The plan under this key has gained a variant, and weighs more. */
+  void reweigh(Key key) {
+    plans.asMap().computeIfPresent(key, (_, plan) -> plan);
+    shapes.asMap().computeIfPresent(key, (_, shape) -> shape);
+  }
+
+  /** Frees the plans that hold on to replaced statistics. No statement would use them again. */
+  public void dropOutdated() {
+    plans.asMap().values().removeIf(plan -> !plan.statistics().areCurrent());
+    shapes
+        .asMap()
+        .values()
+        .removeIf(it -> it instanceof Shape.Known(var plan) && !plan.statistics().areCurrent());
   }
 }

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param plainReads where it may take speculative locks
  * @param order which nodes work row by row
  * @param parts what its runs share
+ * @param statistics that it was planned with
+ * @param variants what it assumes about values, and the plans for others
  */
 public record PlannedStatement(
     PhysicalPlan plan,
@@ -46,7 +48,9 @@ public record PlannedStatement(
     List<Access> accesses,
     PlainReads plainReads,
     EvaluationOrder order,
-    PlanParts parts) {
+    PlanParts parts,
+    UsedStatistics statistics,
+    PlanVariants variants) {
   public PlannedStatement {
     accesses = List.copyOf(accesses);
     tables = Collections.unmodifiableSortedSet(new TreeSet<>(tables));
@@ -59,6 +63,9 @@ public record PlannedStatement(
    * The plan for this catalog: itself, moved to the catalog's version, or null when it is stale.
    */
   @Nullable PlannedStatement in(CatalogSnapshot catalog) {
+    if (!statistics.areCurrent()) {
+      return null;
+    }
     if (catalogVersion == catalog.version()) {
       return this;
     }
@@ -100,7 +107,9 @@ public record PlannedStatement(
         accesses,
         plainReads,
         newOrder,
-        parts);
+        parts,
+        statistics,
+        variants);
   }
 
   /** Whether it meets row-level security, and so holds only for the role that it was made for. */

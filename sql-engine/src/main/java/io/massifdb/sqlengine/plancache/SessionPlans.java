@@ -9,19 +9,22 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
+import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.execution.write.PartitionAccess;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.planner.plan.OlderNodes;
-import io.massifdb.planner.plan.Pruning;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.Variables;
@@ -31,19 +34,26 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a text means in one session: the plan under its transaction's catalog, its search path and
  * its settings, from the node's {@link PlanCache} if that has it. It also takes the locks of the
  * plan, and plans again if the catalog changes meanwhile.
+ *
+ * <p>A method that is given the values of a run may return a plan that is right only for those. All
+ * others return generic plans, which are right for any values.
  */
 public final class SessionPlans {
+  private static final String FORCE_GENERIC = "force_generic_plan";
+  private static final String FORCE_CUSTOM = "force_custom_plan";
+
   private final SessionContext session;
   private final SqlServices services;
   private final SessionTransaction transaction;
+  private final Function<List<@Nullable Object>, EvaluationContext> evaluations;
   private PlannerSettings limits = PlannerSettings.DEFAULT;
   private long limitsVersion = -1;
   private Variables variables = Variables.NONE;
@@ -53,7 +63,11 @@ public final class SessionPlans {
   private @Nullable CatalogDependencies unfinished;
 
   public SessionPlans(
-      SessionContext session, SqlServices services, SessionTransaction transaction) {
+      SessionContext session,
+      SqlServices services,
+      SessionTransaction transaction,
+      Function<List<@Nullable Object>, EvaluationContext> evaluations) {
+    this.evaluations = evaluations;
     this.session = session;
     this.services = services;
     this.transaction = transaction;
@@ -63,29 +77,111 @@ public final class SessionPlans {
    * @param given types of parameters; null where the statement is to say which it is
    */
   public PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    return of(parsed, given, UnaryOperator.identity());
+    return locked(() -> generic(parsed, key(parsed.sql(), given)));
   }
 
-  private PlannedStatement of(
-      ParsedStatement parsed, List<@Nullable SqlType> given, UnaryOperator<PlanLocks> narrowing) {
-    return locked(() -> {
-      CatalogSnapshot catalog = transaction.catalog();
-      PlanCache.Key key = key(parsed.sql(), given);
-      PlannedStatement plan = cached(key, catalog, () -> plan(parsed, catalog, key));
-      return plan.with(narrowing.apply(plan.locks()));
-    });
+  private PlannedStatement generic(ParsedStatement parsed, PlanCache.Key key) {
+    CatalogSnapshot catalog = transaction.catalog();
+    return cached(key, catalog, () -> plan(parsed, catalog, key, RunValues.NONE));
+  }
+
+  /** The generic plan for one run, which locks no partition that its values prune. */
+  public PlannedStatement generic(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    return locked(() -> pruned(generic(parsed, key(parsed.sql(), given)), values));
+  }
+
+  /** The plan for one run with these values, which locks no partition that they prune. */
+  public PlannedStatement forRun(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    return locked(() -> pruned(forValues(parsed, given, values), values));
+  }
+
+  /** The same for a cursor, which locks all partitions of its plan. */
+  public PlannedStatement forCursor(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    return locked(() -> forValues(parsed, given, values));
+  }
+
+  private PlannedStatement forValues(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    PlanCache.Key key = key(parsed.sql(), given);
+    if (!sharesPlans()) {
+      return plan(parsed, transaction.catalog(), key, visibleValues(values));
+    }
+    PlannedStatement generic = generic(parsed, key);
+    return generic.variants().varies()
+        ? variant(generic, key, values, it -> plan(parsed, transaction.catalog(), key, it))
+        : generic;
+  }
+
+  /**
+   * Chooses among the plans of a statement as {@code plan_cache_mode} says.
+   *
+   * @param planner plans the statement for values
+   */
+  private PlannedStatement variant(
+      PlannedStatement generic,
+      PlanCache.Key key,
+      List<@Nullable Object> parameters,
+      Function<RunValues, PlannedStatement> planner) {
+    String mode = session.settings().get(SettingDefinition.PLAN_CACHE_MODE);
+    if (mode.equals(FORCE_GENERIC)) {
+      return generic;
+    }
+    RunValues values = RunValues.of(evaluations.apply(parameters));
+    PlannedStatement chosen =
+        mode.equals(FORCE_CUSTOM)
+            ? planner.apply(values)
+            : generic
+                .variants()
+                .choose(
+                    generic,
+                    transaction.catalog(),
+                    values,
+                    () -> planner.apply(values),
+                    () -> services.plans().reweigh(key.of(generic)));
+    // A read-only transaction must refuse FOR UPDATE even if the values leave no row to lock.
+    return chosen.readOnly() == generic.readOnly() ? chosen : generic;
+  }
+
+  /** What the planner may know of a run with these parameters. */
+  public RunValues visibleValues(List<@Nullable Object> parameters) {
+    return session.settings().get(SettingDefinition.PLAN_CACHE_MODE).equals(FORCE_GENERIC)
+        ? RunValues.NONE
+        : RunValues.of(evaluations.apply(parameters));
+  }
+
+  private PlannedStatement pruned(PlannedStatement plan, List<@Nullable Object> values) {
+    return plan.locks().hasPartitions()
+        ? plan.with(plan.locks().pruned(() -> KnownValues.of(evaluations.apply(values))))
+        : plan;
   }
 
   /**
    * Tells the types of a statement. The plan must not run, since it has not locked its partitions.
    */
   public PlannedStatement toPrepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    return of(parsed, given, PlanLocks::withoutLeaves);
+    return locked(() -> {
+      PlannedStatement plan = generic(parsed, key(parsed.sql(), given));
+      return plan.with(plan.locks().withoutLeaves());
+    });
   }
 
   /** Of a statement that runs once: its errors have the positions of the whole text. */
   public PlannedStatement once(ParsedStatement parsed) {
-    return ofTree(parsed, List.of());
+    return locked(() -> {
+      CatalogSnapshot catalog = transaction.catalog();
+      PlanCache.Key key = key(parsed.sql(), List.of());
+      // Without parameters a plan relies on no fact, so it may serve as the generic one although
+      // its estimates know this session's settings. That saves a second planning.
+      PlannedStatement first =
+          cached(
+              key, catalog, () -> planTree(parsed, key, catalog, null, visibleValues(List.of())));
+      return first.variants().varies()
+          ? variant(first, key, List.of(), it -> planTree(parsed, key, catalog, null, it))
+          : first;
+    });
   }
 
   /** From the statement's tree. Its text only names it in the cache, and need not be SQL. */
@@ -144,20 +240,16 @@ public final class SessionPlans {
 
   private PlannedStatement cached(
       PlanCache.Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
-    return transaction.schema().hasOwnSchemaChanges() || !variables.equals(Variables.NONE)
-        ? planner.get()
-        : services.plans().get(key, catalog, planner);
+    return sharesPlans() ? services.plans().get(key, catalog, planner) : planner.get();
+  }
+
+  private boolean sharesPlans() {
+    return !transaction.schema().hasOwnSchemaChanges() && variables.equals(Variables.NONE);
   }
 
   /** Of a prepared statement, whose result must be what it was when it was prepared. */
   public PlannedStatement of(PreparedStatement statement, ParsedStatement parsed) {
-    return of(statement, parsed, () -> _ -> null);
-  }
-
-  /** The same for one run, which locks no partition that its values prune. */
-  public PlannedStatement of(
-      PreparedStatement statement, ParsedStatement parsed, Supplier<Pruning.Values> values) {
-    PlannedStatement plan = pruned(parsed, statement.given(), values);
+    PlannedStatement plan = locked(() -> generic(parsed, key(parsed.sql(), statement.given())));
     statement.requireSameResult(plan.columns());
     return plan;
   }
@@ -176,7 +268,8 @@ public final class SessionPlans {
             SqlParser.parseOne(StoredText.resolved(sql)),
             key(sql, List.of(), Viewer.SERVER),
             transaction.catalog(),
-            rows));
+            rows,
+            RunValues.NONE));
   }
 
   /** Under a catalog that need not be the transaction's; such plans are not kept. */
@@ -228,14 +321,37 @@ public final class SessionPlans {
         session.settings().version());
   }
 
+  /** The plan for one run of a statement in a routine, whose kept plan {@link #isCurrent}. */
+  public PlannedStatement forRun(
+      KeptPlan kept, ParsedStatement parsed, Variables names, List<@Nullable Object> values) {
+    PlannedStatement generic = kept.plan();
+    if (!generic.variants().varies()) {
+      return generic;
+    }
+    return variant(
+        generic,
+        kept.key,
+        values,
+        it ->
+            naming(
+                names,
+                () ->
+                    planTree(
+                        parsed,
+                        key(parsed.sql(), kept.key.parameterTypes()),
+                        transaction.catalog(),
+                        null,
+                        it)));
+  }
+
   /** SECURITY DEFINER changes the role, and with it the policies, without changing a setting. */
   public boolean isOfCurrentRole(KeptPlan kept) {
     return kept.role.equals(session.user().current());
   }
 
-  /** Whether the catalog, the search path, the role and the settings still give that plan. */
+  /** Whether catalog, search path, role, settings and statistics still give that plan. */
   public boolean isCurrent(KeptPlan kept) {
-    if (!isOfCurrentRole(kept)) {
+    if (!isOfCurrentRole(kept) || !kept.plan().statistics().areCurrent()) {
       return false;
     }
     CatalogSnapshot catalog = transaction.catalog();
@@ -267,10 +383,15 @@ public final class SessionPlans {
     return services.plans().ofShape(key(shape), transaction.catalog());
   }
 
-  /** Takes the locks for one run. Null if the plan is outdated then. */
+  /** Chooses the plan for one run and takes its locks. Null if the plan is outdated then. */
   public @Nullable PlannedStatement admitted(
-      PlannedStatement known, Supplier<Pruning.Values> values) {
-    PlannedStatement plan = known.with(known.locks().pruned(values));
+      Fingerprint shape, PlannedStatement known, List<@Nullable Object> values) {
+    PlannedStatement chosen = known;
+    if (known.variants().varies()) {
+      PlanCache.Key key = key(shape);
+      chosen = variant(known, key, values, it -> plan(key, transaction.catalog(), it));
+    }
+    PlannedStatement plan = pruned(chosen, values);
     return transaction.locks().admit(plan) ? plan : null;
   }
 
@@ -349,9 +470,9 @@ public final class SessionPlans {
   }
 
   private PlannedStatement plan(
-      ParsedStatement parsed, CatalogSnapshot catalog, PlanCache.Key key) {
+      ParsedStatement parsed, CatalogSnapshot catalog, PlanCache.Key key, RunValues values) {
     try {
-      return plan(key, catalog);
+      return plan(key, catalog, values);
     } catch (SqlException e) {
       // Positions count from the beginning of the whole text that the client sent.
       throw e.position() > 0 ? e.withPosition(e.position() + parsed.offset()) : e;
@@ -359,19 +480,24 @@ public final class SessionPlans {
   }
 
   private PlannedStatement plan(PlanCache.Key key, CatalogSnapshot catalog) {
-    return planTree(SqlParser.parseOne(key.sql()), key, catalog);
+    return plan(key, catalog, RunValues.NONE);
+  }
+
+  private PlannedStatement plan(PlanCache.Key key, CatalogSnapshot catalog, RunValues values) {
+    return planTree(SqlParser.parseOne(key.sql()), key, catalog, null, values);
   }
 
   private PlannedStatement planTree(
       ParsedStatement parsed, PlanCache.Key key, CatalogSnapshot catalog) {
-    return planTree(parsed, key, catalog, null);
+    return planTree(parsed, key, catalog, null, RunValues.NONE);
   }
 
   private PlannedStatement planTree(
       ParsedStatement parsed,
       PlanCache.Key key,
       CatalogSnapshot catalog,
-      @Nullable StoredRows given) {
+      @Nullable StoredRows given,
+      RunValues values) {
     CatalogDependencies dependencies = new CatalogDependencies();
     unfinished = dependencies;
     Variables names =
@@ -391,7 +517,8 @@ public final class SessionPlans {
                     rightsOf(key.viewer()),
                     given,
                     names,
-                    dependencies);
+                    dependencies,
+                    values);
     PlannedStatement plan =
         services.settings().isActive(FormatFeature.newest())
             ? planning.call()
@@ -414,18 +541,18 @@ public final class SessionPlans {
   PlannedStatement again(PlanSource source) {
     return naming(
         source.variables(),
-        () -> planTree(source.parsed(), source.key(), transaction.catalog(), source.given()));
+        () ->
+            planTree(
+                source.parsed(),
+                source.key(),
+                transaction.catalog(),
+                source.given(),
+                RunValues.NONE));
   }
 
   public PartitionAccess partitionsOf(PlannedStatement plan) {
     return plan.locks().hasPartitions() || !plan.readOnly()
         ? new LatePartitionLocks(plan, this, transaction)
         : PartitionAccess.LOCKED;
-  }
-
-  /** For one run with these values. */
-  public PlannedStatement pruned(
-      ParsedStatement parsed, List<@Nullable SqlType> given, Supplier<Pruning.Values> values) {
-    return of(parsed, given, it -> it.pruned(values));
   }
 }

@@ -21,6 +21,9 @@ import io.massifdb.planner.Planner;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.effects.EvaluationOrder;
+import io.massifdb.planner.peek.Guard;
+import io.massifdb.planner.peek.Peeking;
+import io.massifdb.planner.peek.RunValues;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.plpgsql.RoutineEffects;
@@ -63,6 +66,8 @@ public final class StatementPlanner {
   }
 
   /**
+   * A generic plan.
+   *
    * @param user whose policies apply; null for none
    * @param given rows that the caller will hand to the executor
    * @param dependencies gets what the planner looks up, also if it fails
@@ -78,6 +83,33 @@ public final class StatementPlanner {
       @Nullable StoredRows given,
       Variables variables,
       CatalogDependencies dependencies) {
+    return plan(
+        parsed,
+        catalog,
+        databaseId,
+        searchPath,
+        parameterTypes,
+        settings,
+        user,
+        given,
+        variables,
+        dependencies,
+        RunValues.NONE);
+  }
+
+  /** A plan for these values. It may run only with values that pass its guard. */
+  PlannedStatement plan(
+      ParsedStatement parsed,
+      CatalogSnapshot catalog,
+      long databaseId,
+      List<String> searchPath,
+      List<@Nullable SqlType> parameterTypes,
+      PlannerSettings settings,
+      @Nullable Rights user,
+      @Nullable StoredRows given,
+      Variables variables,
+      CatalogDependencies dependencies,
+      RunValues values) {
     CatalogSnapshot asked = catalog.noting(dependencies);
     BindContext context =
         new BindContext(asked, databaseId, searchPath, systemTables, parameterTypes, given)
@@ -85,7 +117,8 @@ public final class StatementPlanner {
             .withUser(user);
     try (Span _ = Span.child("plan")) {
       return casts(asked, databaseId)
-          .during(() -> plan(parsed, catalog, context, dependencies, new Planner(settings)));
+          .during(
+              () -> plan(parsed, catalog, context, dependencies, new Planner(settings), values));
     } catch (RuntimeException | AssertionError e) {
       // Calcite wraps what is thrown below its rules and metadata handlers.
       for (Throwable cause = e; cause != null; cause = cause.getCause()) {
@@ -105,9 +138,15 @@ public final class StatementPlanner {
       CatalogSnapshot catalog,
       BindContext context,
       CatalogDependencies dependencies,
-      Planner planner) {
+      Planner planner,
+      RunValues values) {
     Binder.Bound bound = planner.binder(context).bind(parsed.statement());
-    PhysicalPlan plan = planner.plan(bound.statement(), context.catalog(), statistics);
+    UsedStatistics used = new UsedStatistics(statistics);
+    Peeking peeking = new Peeking(values);
+    PhysicalPlan plan =
+        peeking.during(() -> planner.plan(bound.statement(), context.catalog(), used));
+    Guard guard = peeking.guard();
+    boolean isKeyed = KeyedPlans.isKeyed(plan);
     EvaluationOrder order =
         EvaluationOrder.of(
             plan,
@@ -137,7 +176,9 @@ public final class StatementPlanner {
         bound.accesses(),
         readOnly ? PlainReads.of(plan) : PlainReads.NONE,
         order,
-        new PlanParts());
+        new PlanParts(),
+        isKeyed ? UsedStatistics.NONE : used,
+        new PlanVariants(guard, !isKeyed && !guard.answers().isEmpty()));
   }
 
   /** A condition over a value of the type, which it calls VALUE; the value is column 0. */

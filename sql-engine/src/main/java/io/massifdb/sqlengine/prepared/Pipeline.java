@@ -53,7 +53,8 @@ final class Pipeline {
       // Plans are not cached after DDL: planning twice would cost more than round trips save.
       if (!transaction.schema().hasOwnSchemaChanges() && !transaction.readsPast()) {
         PlannedStatement plan =
-            executor.plans().of(portal.statement(), parsed, executor.pruning(portal.parameters()));
+            executor.plans().generic(parsed, portal.statement().given(), portal.parameters());
+        portal.statement().requireSameResult(plan.columns());
         if (!plan.writesRowByRow() && mayBePostponed(plan.plan())) {
           inserts.add(portal, plan, begins);
           return;

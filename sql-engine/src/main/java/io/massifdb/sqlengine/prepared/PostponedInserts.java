@@ -112,7 +112,7 @@ final class PostponedInserts {
     Place place = new Place(portal.statement().sql(), writer.mark(), statements.get(""));
     InsertRuns runs = last != null && last.continuesWith(plan) ? last : null;
     if (runs != null && runs.formsVectors()) {
-      repeat(portal, place, runs);
+      repeat(portal, place);
     } else {
       computeRepeats();
       compute(portal, plan, place, runs == null ? new InsertRuns(executor, plan) : runs);
@@ -123,9 +123,8 @@ final class PostponedInserts {
     }
   }
 
-  private void repeat(Portal portal, Place place, InsertRuns runs) {
+  private void repeat(Portal portal, Place place) {
     repeats.add(new Repeat(place, portal.parameters()));
-    executor.noteChanges(runs.tableId(), 1);
     writer.commandComplete("INSERT 0 1");
     PostponedWrites first = inserts.getLast().writes();
     keys += first.keys();
@@ -149,7 +148,6 @@ final class PostponedInserts {
     } finally {
       runs.moveWritesTo(writes);
     }
-    executor.noteChanges(runs.tableId(), cursor.rowCount());
     writer.commandComplete(cursor.commandTag());
     keys += writes.keys();
     bytes += writes.bytes();

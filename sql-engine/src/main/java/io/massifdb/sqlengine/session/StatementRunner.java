@@ -78,9 +78,9 @@ public final class StatementRunner {
       return;
     }
     PlannedStatement known = plans.ofShape(shape);
-    List<Object> values = known == null ? null : values(shape, known.parameterTypes());
+    List<@Nullable Object> values = known == null ? null : values(shape, known.parameterTypes());
     if (known != null && values != null) {
-      known = plans.admitted(known, executor.pruning(values));
+      known = plans.admitted(shape, known, values);
     }
     if (known != null && values != null) {
       portalRunner.runAtOnce(
@@ -98,9 +98,9 @@ public final class StatementRunner {
   }
 
   /** Null when one is not of its type: the error, with its position, is the parser's to find. */
-  private @Nullable List<Object> values(Fingerprint shape, List<SqlType> types) {
+  private @Nullable List<@Nullable Object> values(Fingerprint shape, List<SqlType> types) {
     EvaluationContext evaluation = executor.evaluation(List.of());
-    List<Object> values = new ArrayList<>(types.size());
+    List<@Nullable Object> values = new ArrayList<>(types.size());
     try {
       for (int i = 0; i < types.size(); i++) {
         String text = shape.literals().get(i).text();

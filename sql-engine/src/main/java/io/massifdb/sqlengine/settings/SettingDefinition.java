@@ -38,6 +38,7 @@ public record SettingDefinition(
     String description) {
 
   public static final String SLOW_STATEMENTS = "log_min_duration_statement";
+  public static final String PLAN_CACHE_MODE = "plan_cache_mode";
   public static final String TRACE_PARENT = "traceparent";
 
   /** What values are taken. */
@@ -308,6 +309,14 @@ public record SettingDefinition(
         false,
         "ms",
         "Log statements that take so long; -1 = none. Superusers only");
+    define(
+        PLAN_CACHE_MODE,
+        Kind.POSTGRES,
+        "auto",
+        false,
+        null,
+        "Whether plans depend on the values of parameters: auto, force_generic_plan or"
+            + " force_custom_plan");
     define(
         TRACE_PARENT,
         Kind.TRACE_PARENT,

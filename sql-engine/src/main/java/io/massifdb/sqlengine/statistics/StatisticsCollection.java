@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.usage.NodeUsage;
@@ -25,18 +26,20 @@ public final class StatisticsCollection {
   private final StatisticsStore store;
   private final TableSampler sampler;
   private final StatementPlanner planner;
+  private final PlanCache plans;
   private final NodeUsage usage;
   private final CatalogStore catalog;
   private final Clock clock;
   private volatile boolean closed;
 
-  /** The tables that had statistics but were not in the catalog, in the last round. */
+  /** The tables that had statistics or counts but were not in the catalog, in the last round. */
   private Set<Long> missing = Set.of();
 
   public StatisticsCollection(SqlServices services) {
     this.store = services.statistics();
     this.sampler = services.sampler();
     this.planner = services.planner();
+    this.plans = services.plans();
     this.usage = services.usage();
     this.catalog = services.catalog();
     this.clock = services.clock();
@@ -65,6 +68,7 @@ public final class StatisticsCollection {
         store.due().forEach(this::collect);
         usage.sweep();
         removeOrphans();
+        plans.dropOutdated();
       } catch (RuntimeException e) {
         LOG.debug("statistics not refreshed", e);
       }
@@ -74,16 +78,15 @@ public final class StatisticsCollection {
   /** A table that is missing only once may be new to this node. */
   private void removeOrphans() {
     Set<Long> before = missing;
-    missing = new TreeSet<>(store.knownTables());
+    missing = new TreeSet<>(store.trackedTables());
     missing.removeIf(id -> catalog.latest().table(id).isPresent());
-    missing.stream().filter(id -> !closed && before.contains(id)).forEach(store::remove);
+    missing.stream().filter(id -> !closed && before.contains(id)).forEach(store::drop);
   }
 
   private void collect(long tableId) {
     CatalogSnapshot latest = catalog.latest();
     var table = latest.table(tableId);
     if (table.isEmpty() || closed) {
-      store.forget(tableId);
       return;
     }
     store.put(tableId, sampler.sample(planner.indexedLayout(table.get(), latest), () -> {}));

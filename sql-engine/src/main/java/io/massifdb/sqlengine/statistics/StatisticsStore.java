@@ -2,62 +2,82 @@ package io.massifdb.sqlengine.statistics;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.StatisticsKeys;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.statistics.StatisticsCodec;
 import io.massifdb.planner.statistics.TableStatistics;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The statistics of all tables. They lie in the system area, where every node writes what it
  * collected; each node plans with a copy in memory that it refreshes now and then, so asking costs
- * nothing. Also counts the rows that statements of this node changed, which tells when a table is
- * to be looked at again. Thread-safe.
+ * nothing. Also counts the rows that statements of this node changed. That tells when a table is to
+ * be analysed again, and lets the planner see a table grow until then. Thread-safe.
  */
-public final class StatisticsStore implements Statistics {
-  private static final long CHANGES_MIN = 500;
-  private static final double CHANGES_SHARE = 0.1;
-
+public final class StatisticsStore {
   /** For more tables than this, one scan is cheaper than a read of each. */
   private static final int SINGLE_READS_MAX = 8;
 
   private final MetaEntries entries;
-  private final Runnable changed;
-  private final Map<Long, LongAdder> changes = new ConcurrentHashMap<>();
-  private volatile Map<Long, TableStatistics> tables = new ConcurrentHashMap<>();
+  private final Map<Long, TableState> tables = new ConcurrentHashMap<>();
+  private final AtomicLong version = new AtomicLong();
 
-  /**
-   * @param changed runs when plans may look different now
-   */
-  public StatisticsStore(MetaEntries entries, Runnable changed) {
+  public StatisticsStore(MetaEntries entries) {
     this.entries = entries;
-    this.changed = changed;
   }
 
-  @Override
+  /** What the last analysis found. */
   public TableStatistics table(long tableId) {
-    return tables.getOrDefault(tableId, TableStatistics.UNKNOWN);
+    TableState table = tables.get(tableId);
+    TableStatistics analyzed = table == null ? null : table.analyzed();
+    return analyzed == null ? TableStatistics.UNKNOWN : analyzed;
+  }
+
+  /** The same, corrected for tables that have grown since. */
+  public Statistics forPlanner() {
+    return new Statistics() {
+      @Override
+      public TableStatistics table(long tableId) {
+        TableState table = tables.get(tableId);
+        return table == null ? TableStatistics.UNKNOWN : table.current();
+      }
+
+      @Override
+      public long version() {
+        return version.get();
+      }
+    };
+  }
+
+  private TableState state(long tableId) {
+    return tables.computeIfAbsent(tableId, _ -> new TableState());
   }
 
   /** Makes new statistics of a table known. Blocks for a consensus round. */
   public void put(long tableId, TableStatistics statistics) {
-    changes.remove(tableId);
-    entries.put(StatisticsKeys.table(tableId), StatisticsCodec.encode(statistics));
-    replace(tableId, statistics);
+    byte[] encoded = StatisticsCodec.encode(statistics);
+    TableState table = state(tableId);
+    table.restartCounts();
+    entries.put(StatisticsKeys.table(tableId), encoded);
+    table.replace(encoded, statistics);
+    version.incrementAndGet();
   }
 
   public boolean isKnown(long tableId) {
-    return tables.containsKey(tableId);
+    TableState table = tables.get(tableId);
+    return table != null && table.analyzed() != null;
   }
 
-  List<Long> knownTables() {
+  /** Those with statistics or with counts. */
+  List<Long> trackedTables() {
     return tables.keySet().stream().sorted().toList();
   }
 
@@ -66,8 +86,16 @@ public final class StatisticsStore implements Statistics {
     Key key = StatisticsKeys.table(tableId);
     byte[] stored = entries.get(key);
     if (stored == null || entries.compareAndRemove(key, stored)) {
-      replace(tableId, null);
+      adopt(tableId, null);
     }
+  }
+
+  /** The table is not in the catalog. Its counts stay while a transaction may be creating it. */
+  void drop(long tableId) {
+    if (isKnown(tableId)) {
+      remove(tableId);
+    }
+    tables.computeIfPresent(tableId, (_, table) -> table.isBeingLoaded() ? table : null);
   }
 
   /** Reads what another node wrote about these tables. */
@@ -77,63 +105,55 @@ public final class StatisticsStore implements Statistics {
       return;
     }
     for (long tableId : tableIds) {
-      byte[] stored = entries.get(StatisticsKeys.table(tableId));
-      replace(tableId, stored == null ? null : StatisticsCodec.decode(stored));
-    }
-  }
-
-  private void replace(long tableId, @Nullable TableStatistics now) {
-    TableStatistics before = now == null ? tables.remove(tableId) : tables.put(tableId, now);
-    if (before == null ? now != null : now == null || now.rows() != before.rows()) {
-      changed.run();
+      adopt(tableId, entries.get(StatisticsKeys.table(tableId)));
     }
   }
 
   /** Reads what other nodes wrote. */
   public void refresh() {
-    Map<Long, TableStatistics> read = new ConcurrentHashMap<>();
+    Set<Long> absent = new TreeSet<>(tables.keySet());
+    absent.removeIf(id -> !isKnown(id));
     for (KeyValue entry : entries.scan(StatisticsKeys.TABLES)) {
-      byte[] value = entry.value();
-      if (value != null) {
-        read.put(StatisticsKeys.tableId(entry.key()), StatisticsCodec.decode(value));
-      }
+      long tableId = StatisticsKeys.tableId(entry.key());
+      absent.remove(tableId);
+      adopt(tableId, entry.value());
     }
-    boolean different = !read.keySet().containsAll(tables.keySet());
-    for (Map.Entry<Long, TableStatistics> entry : read.entrySet()) {
-      if (entry.getValue().rows() != table(entry.getKey()).rows()) {
-        changes.remove(entry.getKey());
-        different = true;
-      }
+    absent.forEach(id -> adopt(id, null));
+  }
+
+  /** Keeps the object that plans know if nothing has changed. */
+  private void adopt(long tableId, byte @Nullable [] stored) {
+    TableState table = state(tableId);
+    if (table.isStoredAs(stored)) {
+      return;
     }
-    tables = read;
-    if (different) {
-      changed.run();
+    if (stored != null) {
+      table.restartCounts();
+    }
+    table.replace(stored, stored == null ? null : StatisticsCodec.decode(stored));
+    version.incrementAndGet();
+  }
+
+  /**
+   * Counts written rows.
+   *
+   * @param changed committed rows that were inserted, updated or deleted
+   * @param added committed rows by which the table has grown
+   * @param uncommitted the change in the number of rows that open transactions have added
+   */
+  public void count(long tableId, long changed, long added, long uncommitted) {
+    if (state(tableId).count(changed, added, uncommitted)) {
+      version.incrementAndGet();
     }
   }
 
-  /** A statement wrote so many rows of the table. */
-  public void noteChanges(long tableId, long rows) {
-    if (rows > 0) {
-      changes.computeIfAbsent(tableId, _ -> new LongAdder()).add(rows);
-    }
+  /** Another node has analysed the table. */
+  public void restartCounts(long tableId) {
+    state(tableId).restartCounts();
   }
 
   /** Tables of which so much changed that they are to be looked at again, in order. */
   List<Long> due() {
-    List<Long> due = new ArrayList<>();
-    new TreeMap<>(changes)
-        .forEach((table, count) -> {
-          TableStatistics known = tables.get(table);
-          double rows = known == null ? 0 : known.rows();
-          if (count.sum() > CHANGES_MIN + CHANGES_SHARE * rows) {
-            due.add(table);
-          }
-        });
-    return due;
-  }
-
-  /** The table is gone, cannot be looked at, or another node has looked at it. */
-  public void forget(long tableId) {
-    changes.remove(tableId);
+    return Each.filter(trackedTables(), id -> state(id).isDue());
   }
 }

@@ -57,7 +57,12 @@ public final class NodeUsage {
     this.catalog = catalog;
     this.statistics = statistics;
     this.clock = clock;
-    this.tables = new TableCounting(counters, catalog, null);
+    this.tables =
+        new TableCounting(
+            counters,
+            catalog,
+            null,
+            (table, changed, added) -> statistics.count(table, changed, added, 0));
     this.statementsResetMicros = nowMicros();
     for (String topic : UsageCodec.TOPICS) {
       questions.answer(topic, new Answerer(topic));
@@ -177,7 +182,8 @@ public final class NodeUsage {
   }
 
   private String json(PhysicalPlan plan) {
-    return Explanation.of(plan, Planner.estimator(statistics), _ -> null, true).json(List.of());
+    return Explanation.of(plan, Planner.estimator(statistics.forPlanner()), _ -> null, true)
+        .json(List.of());
   }
 
   /**
@@ -206,7 +212,7 @@ public final class NodeUsage {
 
   private byte[] analyzedElsewhere(List<Long> tableIds) {
     countersOf(tableIds).forEach(table -> table.set(Counter.MODIFIED_SINCE_ANALYSIS, 0));
-    tableIds.forEach(statistics::forget);
+    tableIds.forEach(statistics::restartCounts);
     return reload(tableIds);
   }
 

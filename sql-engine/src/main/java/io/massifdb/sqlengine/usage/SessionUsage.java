@@ -12,6 +12,7 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.statistics.WrittenRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.lexer.SecretWords;
 import io.massifdb.sqlfrontend.system.statistics.Counter;
@@ -32,6 +33,7 @@ public final class SessionUsage {
   private final SessionTransaction transaction;
   private final Counters database;
   private final TableCounting tables;
+  private final WrittenRows written;
   private final SpillSpace spill;
   private volatile long openedNanos;
   private volatile boolean killed;
@@ -64,7 +66,8 @@ public final class SessionUsage {
     this.user = user;
     this.transaction = transaction;
     this.database = node.counters.database(databaseId);
-    this.tables = new TableCounting(node.counters, catalog, transaction);
+    this.written = new WrittenRows(services.statistics());
+    this.tables = new TableCounting(node.counters, catalog, transaction, written::add);
     this.spill = services.spill().heardBy(this::spilled);
   }
 
@@ -126,6 +129,7 @@ public final class SessionUsage {
   public void transactionEnded(boolean committed) {
     database.add(committed ? Counter.COMMITS : Counter.ROLLBACKS, 1);
     tables.ofBlock().clear();
+    written.transactionEnded(committed);
   }
 
   // ---- statements

@@ -12,6 +12,12 @@ import org.jspecify.annotations.Nullable;
 final class TableCounting implements TableUsage {
   private static final int RECENT = 32;
 
+  /** Hears of written rows, and by how many rows they make the table grow. */
+  interface Writes {
+    void add(long tableId, long changed, long added);
+  }
+
+  private final Writes writes;
   private final CounterRegistry registry;
   private final CatalogStore catalog;
   private final @Nullable SessionTransaction transaction;
@@ -25,7 +31,11 @@ final class TableCounting implements TableUsage {
    *     thread-safe
    */
   TableCounting(
-      CounterRegistry registry, CatalogStore catalog, @Nullable SessionTransaction transaction) {
+      CounterRegistry registry,
+      CatalogStore catalog,
+      @Nullable SessionTransaction transaction,
+      Writes writes) {
+    this.writes = writes;
     this.registry = registry;
     this.catalog = catalog;
     this.transaction = transaction;
@@ -67,6 +77,14 @@ final class TableCounting implements TableUsage {
           };
       add(table, counter, rows);
       table.add(Counter.MODIFIED_SINCE_ANALYSIS, rows);
+      writes.add(
+          tableId,
+          rows,
+          switch (change) {
+            case INSERT -> rows;
+            case UPDATE -> 0;
+            case DELETE -> -rows;
+          });
     }
   }
 

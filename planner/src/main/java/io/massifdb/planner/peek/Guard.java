@@ -1,0 +1,23 @@
+package io.massifdb.planner.peek;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// What a plan assumes about the values of a run: the planner's questions with their answers. The
+/// plan fits every run that gives the same answers.
+public record Guard(Map<Question, Integer> answers) {
+  public static final Guard NONE = new Guard(Map.of());
+
+  public Guard {
+    answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
+  }
+
+  /// The answers without which the plan may be wrong.
+  public Map<Question, Integer> facts() {
+    Map<Question, Integer> facts = new HashMap<>(answers);
+    facts.entrySet().removeIf(it -> !it.getKey().isFact() || it.getValue() == Question.UNKNOWN);
+    return facts;
+  }
+}

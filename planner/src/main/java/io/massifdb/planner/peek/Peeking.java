@@ -1,0 +1,147 @@
+package io.massifdb.planner.peek;
+
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.Expression.Parameter;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.plan.ExpressionTree;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The planner's only access to the values of a run: parameters, settings and the time.
+///
+/// The planner never gets such a value. It asks a [Question] about it, and the question and its
+/// answer become part of the plan's [Guard]. The plan still reads the values when it runs, so it
+/// serves all runs that pass the guard. A generic plan is made with [RunValues#NONE]; its guard
+/// tells whether values could change the plan at all.
+///
+/// One instance belongs to one planning. The static methods ask the instance of the running
+/// planning; outside of one they know constants only.
+public final class Peeking {
+  private static final ScopedValue<Peeking> CURRENT = ScopedValue.newInstance();
+
+  private final RunValues values;
+  private final boolean isPlanning;
+  private final Map<Question, Integer> answers = new LinkedHashMap<>();
+
+  /// The join search asks for the same share many times.
+  private final Map<ColumnShare, Double> shares = new HashMap<>();
+
+  /// By identity, because the planner also makes up parameters to stand for unknown values.
+  private final Set<Expression> parameters = Collections.newSetFromMap(new IdentityHashMap<>(4));
+
+  public Peeking(RunValues values) {
+    this(values, true);
+  }
+
+  private Peeking(RunValues values, boolean isPlanning) {
+    this.values = values;
+    this.isPlanning = isPlanning;
+  }
+
+  public <T> T during(Supplier<T> planning) {
+    return ScopedValue.where(CURRENT, this).call(planning::get);
+  }
+
+  /// Lets the estimates of a finished plan see these values.
+  public static <T> T estimating(RunValues values, Supplier<T> work) {
+    return new Peeking(values, false).during(work);
+  }
+
+  /// What was asked so far.
+  public Guard guard() {
+    return answers.isEmpty() ? Guard.NONE : new Guard(answers);
+  }
+
+  /// A parameter of the statement that is being planned.
+  public static Parameter parameter(int index, SqlType type) {
+    Parameter parameter = new Parameter(index, type);
+    if (CURRENT.isBound()) {
+      CURRENT.get().parameters.add(parameter);
+    }
+    return parameter;
+  }
+
+  /// The value of a condition that depends on parameters alone; null if it is not known. The plan
+  /// may rely on it. Settings do not count, because a statement can change them while it runs.
+  public static @Nullable Constant truth(Expression condition) {
+    if (condition instanceof Constant constant) {
+      return constant;
+    }
+    Peeking current = about(condition);
+    if (current == null
+        || !ExpressionTree.any(condition, Parameter.class::isInstance)
+        || ExpressionTree.any(condition, Peeking::isStable)) {
+      return null;
+    }
+    current.note(new Question.Truth(condition));
+    return current.values.of(condition);
+  }
+
+  private static boolean isStable(Expression node) {
+    return switch (node) {
+      case Expression.Call call -> call.function().isStable();
+      case Expression.Quantified quantified -> quantified.operator().isStable();
+      default -> false;
+    };
+  }
+
+  /// An estimate of a limit, of an offset, or of the length of an array.
+  ///
+  /// @param guess for a value that is not known
+  public static double count(Expression value, double guess) {
+    Question.Count question = new Question.Count(value);
+    Peeking current = about(value);
+    if (current == null) {
+      return question.estimate(RunValues.NONE).orElse(guess);
+    }
+    current.note(question);
+    return question.estimate(current.values).orElse(guess);
+  }
+
+  public static double share(ColumnShare question) {
+    boolean varies = false;
+    for (Expression input : question.inputs()) {
+      varies = varies || about(input) != null;
+    }
+    if (!varies) {
+      return question.estimate(RunValues.NONE::of);
+    }
+    Peeking current = CURRENT.get();
+    return current.shares.computeIfAbsent(question, current::estimate);
+  }
+
+  /// Values that cannot be computed early, such as those of an outer row, stay unknown.
+  private double estimate(ColumnShare question) {
+    if (!Each.all(question.inputs(), it -> it instanceof Constant || mayCompute(it))) {
+      return question.estimate(RunValues.NONE::of);
+    }
+    note(question);
+    return question.estimate(values::of);
+  }
+
+  /// The running planning, if the value is no constant and a run could tell it.
+  private static @Nullable Peeking about(Expression value) {
+    return !(value instanceof Constant) && CURRENT.isBound() && CURRENT.get().mayCompute(value)
+        ? CURRENT.get()
+        : null;
+  }
+
+  private boolean mayCompute(Expression value) {
+    return RunValues.isComputable(value)
+        && !(isPlanning
+            && ExpressionTree.any(
+                value, it -> it instanceof Parameter && !parameters.contains(it)));
+  }
+
+  private void note(Question question) {
+    answers.computeIfAbsent(question, it -> it.answer(values));
+  }
+}
