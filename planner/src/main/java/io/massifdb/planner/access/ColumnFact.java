@@ -145,55 +145,12 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
 
   /// `text LIKE 'prefix%'`.
   private static @Nullable ColumnFact prefix(Expression operand, Expression pattern, Call call) {
-    if (!(operand instanceof Column column)
-        || !(pattern instanceof Constant constant)
-        || !(constant.value() instanceof String text)
-        || !isPlainText(column.type())) {
-      return null;
-    }
-    String prefix = literalPrefix(text);
-    if (prefix.isEmpty()) {
-      return null;
-    }
-    Expression lower = new Constant(prefix, SqlType.TEXT);
-    String end = successor(prefix);
-    Expression upper = end == null ? null : new Constant(end, SqlType.TEXT);
-    return new ColumnFact(
-        column.index(), new ColumnSpan.Range(lower, true, upper, false), false, call);
-  }
-
-  static String literalPrefix(String pattern) {
-    StringBuilder prefix = new StringBuilder();
-    for (int i = 0; i < pattern.length(); i++) {
-      char c = pattern.charAt(i);
-      if (c == '%' || c == '_') {
-        break;
-      }
-      if (c == '\\') {
-        i++;
-        if (i == pattern.length()) {
-          break;
-        }
-      }
-      prefix.append(pattern.charAt(i));
-    }
-    return prefix.toString();
-  }
-
-  /// The least text above all texts with this prefix, by code points; null when there is none.
-  static @Nullable String successor(String prefix) {
-    int[] points = prefix.codePoints().toArray();
-    for (int i = points.length - 1; i >= 0; i--) {
-      int next = points[i] + 1;
-      if (next == Character.MIN_SURROGATE) {
-        next = Character.MAX_SURROGATE + 1;
-      }
-      if (next <= Character.MAX_CODE_POINT) {
-        points[i] = next;
-        return new String(points, 0, i + 1);
-      }
-    }
-    return null;
+    Column column = column(operand, pattern);
+    ColumnSpan span =
+        column != null && isPlainText(column.type()) ? LikePrefixes.span(pattern) : null;
+    return column == null || span == null
+        ? null
+        : new ColumnFact(column.index(), span, false, call);
   }
 
   // ---- types

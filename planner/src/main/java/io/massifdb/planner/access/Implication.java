@@ -3,14 +3,21 @@ package io.massifdb.planner.access;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ColumnSpan;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.translate.Calls;
+import io.massifdb.planner.translate.ConstantFolder;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Proves that the conditions of a query imply a part of a partial index's predicate. What it
-/// cannot prove counts as not implied, which only leaves the index unused.
+/// cannot prove counts as not implied, which only leaves the index unused. A step that depends on a
+/// parameter becomes a fact in the guard of the plan.
 final class Implication {
   private Implication() {}
 
@@ -23,7 +30,7 @@ final class Implication {
             Disjunctions.branches(or), parts -> Each.all(parts, it -> holds(conjuncts, it)))) {
       return true;
     }
-    ColumnFact outer = ColumnFact.of(wanted);
+    ColumnFact outer = ColumnFact.of(ExpressionTree.transform(wanted, Implication::asText));
     return outer != null
         && outer.exact()
         && Each.any(
@@ -36,6 +43,16 @@ final class Implication {
             });
   }
 
+  /// A `varchar` column compares exactly as its cast to `text` does.
+  private static Expression asText(Expression node) {
+    return node instanceof Expression.Cast(Expression.Column column, SqlType type, _)
+            && column.type().kind() == TypeKind.VARCHAR
+            && type.kind() == TypeKind.TEXT
+            && Objects.equals(column.type().collation(), type.collation())
+        ? new Expression.Column(column.index(), type)
+        : node;
+  }
+
   private static boolean isWithin(ColumnSpan inner, ColumnSpan outer) {
     if (outer.equals(ColumnSpan.Range.NOT_NULL)) {
       return !(inner instanceof ColumnSpan.Null);
@@ -44,45 +61,56 @@ final class Implication {
       case ColumnSpan.Points points -> Each.all(points.values(), it -> contains(outer, it));
       case ColumnSpan.Range range when outer instanceof ColumnSpan.Range around ->
           isInside(
-                  range.lower(), range.lowerInclusive(), around.lower(), around.lowerInclusive(), 1)
+                  range.lower(),
+                  range.lowerInclusive(),
+                  around.lower(),
+                  around.lowerInclusive(),
+                  ">")
               && isInside(
                   range.upper(),
                   range.upperInclusive(),
                   around.upper(),
                   around.upperInclusive(),
-                  -1);
+                  "<");
       default -> false;
     };
   }
 
   private static boolean contains(ColumnSpan span, Expression value) {
     return span instanceof ColumnSpan.Points points
-        ? Each.any(points.values(), it -> Objects.equals(compare(value, it), 0))
+        ? Each.any(points.values(), it -> isTrue(value, "=", it))
         : span instanceof ColumnSpan.Range
             && isWithin(new ColumnSpan.Range(value, true, value, true), span);
   }
 
-  /// @param inwards 1 for lower bounds, -1 for upper ones
+  /// @param inwards `>` for lower bounds, `<` for upper ones
   private static boolean isInside(
       @Nullable Expression bound,
       boolean inclusive,
       @Nullable Expression outer,
       boolean outerInclusive,
-      int inwards) {
-    Integer order = bound == null || outer == null ? null : compare(bound, outer);
+      String inwards) {
     return outer == null
-        || (order != null && (order == inwards || (order == 0 && (outerInclusive || !inclusive))));
+        || (bound != null
+            && isTrue(bound, outerInclusive || !inclusive ? inwards + "=" : inwards, outer));
   }
 
-  /// -1, 0 or 1; null unless both are constants of one type.
-  private static @Nullable Integer compare(Expression left, Expression right) {
-    return left instanceof Constant one
-            && right instanceof Constant other
-            && one.value() != null
-            && other.value() != null
-            && one.type().sameKind(other.type())
-            && Objects.equals(one.type().collation(), other.type().collation())
-        ? Integer.signum(Comparisons.compare(one.value(), other.value(), one.type()))
-        : null;
+  private static boolean isText(SqlType type) {
+    return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
+  }
+
+  /// False also where the comparison is not known before the plan runs.
+  private static boolean isTrue(Expression left, String operator, Expression right) {
+    SqlType one = left.type();
+    SqlType other = right.type();
+    boolean comparable =
+        (one.kind().isInteger() && other.kind().isInteger())
+            || ((one.sameKind(other) || (isText(one) && isText(other)))
+                && Objects.equals(one.collation(), other.collation()));
+    if (!comparable || FunctionLibrary.resolve(operator, List.of(one, other)) == null) {
+      return false;
+    }
+    Constant known = Peeking.truth(ConstantFolder.fold(Calls.call(operator, left, right)));
+    return known != null && ExpressionTree.isTrue(known);
   }
 }

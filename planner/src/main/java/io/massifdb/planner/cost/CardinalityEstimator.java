@@ -4,13 +4,13 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.Statistics;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
@@ -49,6 +49,9 @@ public final class CardinalityEstimator {
 
   /// The share of outer rows for which a correlated sub-query is taken to find a row.
   private static final double UNKNOWN_SHARE = 0.5;
+
+  /// The guess for a limit or an offset whose value is not known.
+  private static final double UNKNOWN_LIMIT = 100;
 
   private final Statistics statistics;
   private final ColumnOrigins origins;
@@ -274,7 +277,10 @@ public final class CardinalityEstimator {
     for (List<ColumnSpan> branch : spans.branches()) {
       double ofBranch = 1;
       for (ColumnSpan span : branch) {
-        ofBranch *= span.count();
+        ofBranch *=
+            span instanceof ColumnSpan.Elements(Expression array)
+                ? Math.max(1, Peeking.count(array, span.count()))
+                : span.count();
       }
       points += ofBranch;
     }
@@ -285,9 +291,7 @@ public final class CardinalityEstimator {
     if (limit == null) {
       return rows;
     }
-    return limit instanceof Constant constant && constant.value() instanceof Long count
-        ? Math.min(rows, count)
-        : Math.min(rows, 100);
+    return Math.min(rows, Peeking.count(limit, UNKNOWN_LIMIT));
   }
 
   // ---- groups

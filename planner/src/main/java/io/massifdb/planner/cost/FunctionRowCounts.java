@@ -3,7 +3,7 @@ package io.massifdb.planner.cost;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.translate.ConstantFolder;
 import java.util.List;
@@ -22,8 +22,8 @@ final class FunctionRowCounts {
     double rows =
         switch (scan.function().name()) {
           case "unnest" ->
-              arguments.getFirst() instanceof Constant(ArrayValue array, _)
-                  ? array.size()
+              arguments.getFirst().type().isArray()
+                  ? Peeking.count(arguments.getFirst(), ELEMENTS)
                   : ELEMENTS;
           case "generate_series" ->
               arguments.size() == 2

@@ -211,6 +211,67 @@ class ValuePlansTest {
   }
 
   @Test
+  void theLimitDecidesBetweenAnOrderedIndexAndASort() throws SQLException {
+    String sql = "SELECT note FROM task WHERE note = 'note 1' ORDER BY title LIMIT ? OFFSET ?";
+    for (int round = 0; round < 2; round++) {
+      assertThat(read(2, sql, 2, 0)).isLessThan(FEW);
+      assertThat(read(2000, sql, 2000, 0)).isEqualTo(ROWS);
+      assertThat(read(2, sql, 2, 2000)).isEqualTo(ROWS);
+      assertThat(query(sql, null, null)).hasSize(2858);
+    }
+    String all = "SELECT note FROM task ORDER BY title LIMIT ?";
+    assertThat(read(15_000, all, 15_000)).isEqualTo(ROWS);
+  }
+
+  @Test
+  void aLongArrayOfKeysIsJoinedByAScan() throws SQLException {
+    String sql = "SELECT t.note FROM person p JOIN task t ON t.owner = p.id WHERE p.id = ANY (?)";
+    assertThat(read(20, sql, new int[] {1, 2})).isLessThan(FEW);
+    assertThat(read(15_000, sql, IntStream.range(0, 1500).toArray())).isLessThan(ROWS + 2001);
+  }
+
+  @Test
+  void patternsWithAPrefixShareAPlanThatTakesTheIndex() throws SQLException {
+    String sql = "SELECT note AS prefixed FROM task WHERE title LIKE ?";
+    for (int i = 100; i < 120; i++) {
+      assertThat(read(111, sql, "task\\_" + i + "%")).isLessThan(FEW);
+    }
+    assertThat(plans("prefixed")).isBetween(1L, 5L);
+    assertThat(read(20, sql, "%000")).isEqualTo(ROWS);
+    assertThat(read(ROWS, sql, "task%")).isEqualTo(ROWS);
+    assertThat(query(sql, (Object) null)).isEmpty();
+    assertThat(query(sql, "")).isEmpty();
+    assertThat(query(sql, Character.toString(Character.MAX_CODE_POINT) + "%")).isEmpty();
+    assertThat(read(1, sql, "task\\_19999")).isLessThan(FEW);
+    assertThat(read(0, "SELECT note FROM task WHERE state LIKE ? || '%'", "x")).isLessThan(FEW);
+  }
+
+  @Test
+  void aPartialIndexServesOnlyTheValuesThatSatisfyItsPredicate() throws SQLException {
+    execute("CREATE TABLE job (id int PRIMARY KEY, state varchar(9), tries int, n int)");
+    execute("CREATE INDEX ON job (n) WHERE state IN ('new', 'held')");
+    execute("CREATE INDEX ON job (n) WHERE tries > 2990");
+    execute(
+        "INSERT INTO job SELECT i, CASE i % 300 WHEN 0 THEN 'new' WHEN 1 THEN 'held'"
+            + " WHEN 2 THEN 'lost' ELSE 'done' END, i, i FROM generate_series(1, 3000) i");
+    execute("ANALYZE job");
+    for (String mode : List.of("extended", "simple")) {
+      connection.close();
+      connection = connect("&preferQueryMode=" + mode);
+      for (int round = 0; round < 2; round++) {
+        String byState = "SELECT tries FROM job WHERE state = ?";
+        assertThat(read(10, byState, "lost")).isEqualTo(3000);
+        assertThat(read(2970, byState, "done")).isEqualTo(3000);
+        assertThat(read(10, byState, "new")).isLessThan(FEW);
+        assertThat(read(10, byState, "held")).isLessThan(FEW);
+        String byTries = "SELECT state FROM job WHERE tries >= ?";
+        assertThat(read(10, byTries, 2991)).isLessThan(FEW);
+        assertThat(read(11, byTries, 2990)).isEqualTo(3000);
+      }
+    }
+  }
+
+  @Test
   void aPolicyGetsThePlanOfItsTenant() throws SQLException {
     execute("SET ROLE app");
     String sql = "SELECT note FROM task WHERE note <> ?";

@@ -8,7 +8,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.metrics.Metrics;
 import java.util.List;
 import java.util.Objects;
@@ -180,7 +179,6 @@ public final class PlanCache {
               && seen.columns().equals(planned.columns())
               && shaped.readOnly() == planned.readOnly()
               && shaped.isPersonal() == planned.isPersonal()
-              && !readsPartialIndex(planned.plan())
               && agree(key.parameterTypes(), shaped.parameterTypes());
       return same ? new Shape.Known(shaped) : new Shape.Unfit();
     } catch (SqlException e) {
@@ -195,20 +193,6 @@ public final class PlanCache {
   private static boolean isPassing(SqlException error) {
     String code = error.state().code();
     return code.startsWith("57") || code.startsWith("53") || code.startsWith("25");
-  }
-
-  /** Then the constants of the text imply the index's predicate; others may not. */
-  private static boolean readsPartialIndex(PhysicalPlan plan) {
-    boolean itself =
-        switch (plan) {
-          case PhysicalPlan.IndexScan scan -> scan.index().condition() >= 0;
-          case PhysicalPlan.InvertedScan scan ->
-              scan.terms().matches().anyMatch(it -> it.index().condition() >= 0);
-          case PhysicalPlan.PointGet get -> get.index().condition() >= 0;
-          case PhysicalPlan.LookupJoin join -> join.entries().index().condition() >= 0;
-          default -> false;
-        };
-    return itself || plan.children().stream().anyMatch(PlanCache::readsPartialIndex);
   }
 
   private static boolean agree(List<@Nullable SqlType> given, List<SqlType> planned) {
