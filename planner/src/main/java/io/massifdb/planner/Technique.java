@@ -13,6 +13,8 @@ public enum Technique {
   MERGE_JOIN,
   /// The rows of a join's right side are fetched by their keys.
   LOOKUP_JOIN,
+  /// Joins, groups and windows under a limit count on stopping early.
+  ROW_GOAL,
   /// Correlated sub-queries become joins; else they run row by row.
   DECORRELATION,
   /// Ranges aggregate their rows before they answer.

@@ -81,7 +81,7 @@ public final class Leaves {
     this.indexExpressions = indexExpressions;
     this.catalog = catalog;
     this.estimator = estimator;
-    this.goals = new RowGoals(estimator);
+    this.goals = new RowGoals(estimator, settings.allows(Technique.ROW_GOAL));
     this.accessPaths = new AccessPaths(estimator, settings.allows(Technique.INDEX_SCAN));
   }
 

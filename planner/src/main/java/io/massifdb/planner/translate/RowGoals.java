@@ -24,9 +24,12 @@ public final class RowGoals {
   public static final int MERGED_INPUTS_MAX = 128;
 
   private final PlanCosts costs;
+  private final boolean allowed;
   private int alternativesLeft = ALTERNATIVES_MAX;
 
-  public RowGoals(CardinalityEstimator estimator) {
+  /// @param allowed false keeps to the plans that read everything
+  public RowGoals(CardinalityEstimator estimator, boolean allowed) {
+    this.allowed = allowed;
     this.costs = new PlanCosts(estimator);
   }
 
@@ -67,7 +70,7 @@ public final class RowGoals {
 
     /// Whether another plan could win. If so, the caller may translate one.
     public boolean isOpen() {
-      return first.count() < rows && costMax > PlanCosts.READ && mayTranslateAgain();
+      return allowed && first.count() < rows && costMax > PlanCosts.READ && mayTranslateAgain();
     }
 
     public double costMax() {

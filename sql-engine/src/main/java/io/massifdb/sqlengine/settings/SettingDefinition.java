@@ -245,6 +245,13 @@ public record SettingDefinition(
         null,
         "Joins may fetch rows of the right side by their keys");
     define(
+        "enable_rowgoal",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Joins, groups and windows may be planned to stop early for a LIMIT");
+    define(
         "enable_decorrelation",
         Kind.BOOLEAN,
         "on",

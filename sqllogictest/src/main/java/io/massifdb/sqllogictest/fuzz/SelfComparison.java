@@ -23,6 +23,7 @@ final class SelfComparison implements AutoCloseable {
           List.of("enable_lookupjoin"),
           List.of("enable_hashjoin", "enable_lookupjoin"),
           List.of("enable_indexscan"),
+          List.of("enable_rowgoal"),
           List.of("enable_decorrelation"),
           List.of("enable_partialaggregate"),
           List.of("enable_flows"),

@@ -170,9 +170,14 @@ public final class SpillingHashJoin implements Operator {
 
   @Override
   public @Nullable Batch next() {
+    return next(ALL);
+  }
+
+  @Override
+  public @Nullable Batch next(int wanted) {
     while (true) {
       Operator joining = join;
-      Batch batch = joining == null ? null : joining.next();
+      Batch batch = joining == null ? null : joining.next(wanted);
       if (batch != null) {
         return batch;
       }
