@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,10 +19,10 @@ class TombstoneCompactionTest {
     try (RocksEngine engine = RocksEngine.open(directory, RocksSettings.DEFAULT)) {
       write(engine, true);
       engine.flush();
-      assertThat(fileBytes(directory)).isGreaterThan(KEYS);
+      assertThat(dataBytes(engine)).isGreaterThan(KEYS);
       write(engine, false);
       engine.startFlush();
-      awaitNoFiles(directory, () -> {});
+      awaitNoData(engine, () -> {});
     }
   }
 
@@ -37,10 +34,11 @@ class TombstoneCompactionTest {
       write(engine, true);
       write(engine, false);
       engine.flush();
+      assertThat(dataBytes(engine)).as("the tombstones count").isGreaterThan(KEYS);
       WriteBatch later = new WriteBatch();
       later.put(Family.META, new byte[] {1}, new byte[] {1});
       engine.write(later);
-      awaitNoFiles(directory, () -> engine.snapshot().close());
+      awaitNoData(engine, () -> engine.snapshot().close());
     }
   }
 
@@ -57,16 +55,17 @@ class TombstoneCompactionTest {
     engine.write(batch);
   }
 
-  private static void awaitNoFiles(Path directory, Runnable eachRound) throws InterruptedException {
-    for (int tries = 0; tries < 1_000 && fileBytes(directory) > 0; tries++) {
+  private static void awaitNoData(RocksEngine engine, Runnable eachRound)
+      throws InterruptedException {
+    for (int tries = 0; tries < 1_000 && dataBytes(engine) > 0; tries++) {
       eachRound.run();
       Thread.sleep(Duration.ofMillis(20));
     }
-    assertThat(fileBytes(directory)).isZero();
+    assertThat(dataBytes(engine)).isZero();
   }
 
-  private static long fileBytes(Path directory) {
-    File[] files = directory.toFile().listFiles((_, name) -> name.endsWith(".sst"));
-    return Arrays.stream(Objects.requireNonNull(files)).mapToLong(File::length).sum();
+  /** Other families keep files of their own, if only for the marker of flushes. */
+  private static long dataBytes(RocksEngine engine) {
+    return engine.approximateBytes(new byte[] {0}, new byte[] {-1});
   }
 }
