@@ -36,9 +36,8 @@ public final class LimitOperator implements Operator {
             plan.limit(), SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE, "LIMIT", context);
     toDeliver = limit < 0 ? Long.MAX_VALUE : limit;
     last = null;
-    if (toDeliver > 0) {
-      input.open();
-    }
+    // Also for LIMIT 0: a system table checks the privileges of its reader when it is opened.
+    input.open();
   }
 
   @Override

@@ -66,14 +66,14 @@ public final class TopNOperator implements Operator {
 
   private RowStore collect(long wanted) {
     RowStore rows = new RowStore(plan.types(), context.memory());
-    if (wanted == 0) {
-      return rows;
-    }
     long threshold = wanted > Integer.MAX_VALUE / 2 ? Long.MAX_VALUE : Math.max(wanted * 2, 4096);
     try (input) {
       input.open();
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         context.evaluation().checkCancelled();
+        if (wanted == 0) {
+          break;
+        }
         if (overflow != null) {
           overflow.add(batch);
           continue;
