@@ -213,24 +213,23 @@ public final class StatementPlanner {
 
   private static List<Column> columns(
       BoundStatement bound, PhysicalPlan plan, CatalogSnapshot catalog) {
-    if (bound instanceof BoundStatement.Select select) {
-      List<Column> columns = new ArrayList<>();
-      for (Heading column : select.query().columns()) {
-        Heading.Origin origin =
-            Objects.requireNonNullElse(column.origin(), new Heading.Origin(0, 0));
-        int number =
-            catalog
-                .table(origin.tableId())
-                .map(table -> table.columnNumber(origin.columnId()))
-                .orElse(origin.columnId());
-        columns.add(
-            new Column(column.name(), (int) origin.tableId(), number, column.type(), (short) 0));
+    List<Heading> headings = bound.columns();
+    List<Column> columns = new ArrayList<>();
+    if (headings == null) {
+      for (OutputColumn column : plan.columns()) {
+        columns.add(new Column(column.name(), 0, 0, column.type(), (short) 0));
       }
       return columns;
     }
-    List<Column> columns = new ArrayList<>();
-    for (OutputColumn column : plan.columns()) {
-      columns.add(new Column(column.name(), 0, 0, column.type(), (short) 0));
+    for (Heading column : headings) {
+      Heading.Origin origin = Objects.requireNonNullElse(column.origin(), new Heading.Origin(0, 0));
+      int number =
+          catalog
+              .table(origin.tableId())
+              .map(table -> table.columnNumber(origin.columnId()))
+              .orElse(origin.columnId());
+      columns.add(
+          new Column(column.name(), (int) origin.tableId(), number, column.type(), (short) 0));
     }
     return columns;
   }
