@@ -16,6 +16,7 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,25 @@ public final class ArrayValues {
     }
     return Value.of(
         binding.call(type, false, SqlStdOperatorTable.ARRAY_VALUE_CONSTRUCTOR, operands));
+  }
+
+  /// The text form of `ARRAY[...]::oidvector` or `::int2vector`. No cast leads from arrays to these
+  /// types, but a constructor may build them. A NULL element is spelled out, so reading it fails.
+  Value vectorText(Expr.ArrayOf array, SqlType vector) {
+    SqlType type = SqlType.array(vector.elementType());
+    List<Value> arguments =
+        List.of(
+            Value.of(coercion.implicit(constructor(array, type), type)),
+            Constants.string(" ", binding),
+            Constants.string("NULL", binding));
+    ResolvedFunction joined =
+        Objects.requireNonNull(FunctionLibrary.resolve("array_to_string", Value.types(arguments)));
+    return Value.of(
+        binding.call(
+            joined.result(),
+            false,
+            new ResolvedOperator(joined.function()),
+            coercion.implicit(arguments, joined.arguments())));
   }
 
   RexNode subscript(Expr.Subscript subscript) {

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
@@ -165,10 +166,14 @@ public final class ExpressionBinder {
 
   private Value cast(Expr.Cast cast) {
     SqlType type = scope.resolve(cast.type(), cast.position());
+    boolean vector = type.kind() == TypeKind.INT2VECTOR || type.kind() == TypeKind.OIDVECTOR;
     Value operand =
-        cast.operand() instanceof Expr.ArrayOf array && type.isArray()
-            ? new ArrayValues(this).constructor(array, type)
-            : bind(cast.operand());
+        switch (cast.operand()) {
+          case Expr.ArrayOf array when type.isArray() ->
+              new ArrayValues(this).constructor(array, type);
+          case Expr.ArrayOf array when vector -> new ArrayValues(this).vectorText(array, type);
+          default -> bind(cast.operand());
+        };
     return Value.of(
         coercion().explicit(operand, CollateClauses.target(type, operand), cast.position()));
   }
