@@ -103,6 +103,45 @@ class GeneratedOrmQueriesTest {
   }
 
   @Test
+  void aLogIsCheckedAndTiesAreNoDifference() throws IOException, SQLException {
+    String table = "CREATE TABLE tied (id serial PRIMARY KEY, v int)";
+    execute(massifUrl(), table, "INSERT INTO tied VALUES (12, 0), (11, 0)");
+    execute(postgresUrl(), table, "INSERT INTO tied VALUES (12, 0), (11, 0)");
+    String log =
+        """
+        LOG:  execute <unnamed>: SELECT id FROM tied WHERE v = $1 LIMIT 1
+        DETAIL:  parameters: $1 = '0'
+        LOG:  statement: INSERT INTO tied (v) VALUES (1) RETURNING id
+        LOG:  statement: WITH u AS (UPDATE tied SET v = 2) DELETE FROM tied WHERE v = 9 RETURNING *
+        """;
+    String file = "--query-file=" + Files.writeString(folder.resolve("postgresql.log"), log);
+
+    Report tied = fuzz(file, "--log-format");
+    assertThat(tied.exit()).as(tied.text()).isZero();
+    assertThat(tied.text()).contains("3 queries", "allowed: ties in ORDER BY or LIMIT: 1");
+
+    execute(massifUrl(), "UPDATE tied SET id = 10 WHERE id = 11");
+    assertThat(fuzz(file, "--log-format").text()).contains("query 1: DIFFERENT: rows");
+    assertThat(replay("-- Nothing.\n").exit()).isEqualTo(2);
+  }
+
+  /// Rails asks so whether a type can be compared without regard to case.
+  @Test
+  void anArrayConstructorBuildsAVector() throws IOException {
+    Report report =
+        replay(
+            """
+            SELECT proname FROM pg_proc
+            WHERE proname = 'lower' AND proargtypes = ARRAY['text'::regtype]::oidvector;
+            SELECT proname FROM pg_proc JOIN pg_cast ON ARRAY[casttarget]::oidvector = proargtypes
+            WHERE proname = 'lower' AND castsource = 'varchar(255)'::regtype;
+            SELECT ARRAY[1, '2']::int2vector::text, pg_typeof(ARRAY[23, 25]::oidvector)::text;
+            SELECT '{1}'::oid[]::oidvector;
+            """);
+    assertThat(report).isEqualTo(new Report(0, "4 queries\n  refused by both with 42846: 1\n"));
+  }
+
+  @Test
   void theBenchmarkTimesQueriesAndComparesTheirAnswers() throws IOException, SQLException {
     Path table = folder.resolve("table.md");
     assertThat(benchmark("--init", "--scale=3", "--out=" + table)).isZero();

@@ -1,6 +1,7 @@
 package io.massifdb.sqllogictest.fuzz;
 
 import io.massifdb.sqllogictest.everyday.QueryFile;
+import io.massifdb.sqllogictest.everyday.QueryLog;
 import io.massifdb.sqllogictest.fuzz.Comparison.Verdict;
 import io.massifdb.sqllogictest.fuzz.Pair.Finding;
 import java.io.IOException;
@@ -65,8 +66,8 @@ import picocli.CommandLine.Option;
       "In a query file a statement ends with a line that ends in a semicolon.",
       "A line '-- name: NAME' starts a query: its statements run in a transaction",
       "that is rolled back, and the last one is compared. Statements before the",
-      "first name run once. Without names every statement is a query. A query",
-      "whose ORDER BY or LIMIT leaves the rows open can show as a difference."
+      "first name run once. Without names every statement is a query. If ORDER BY",
+      "or LIMIT leaves ties, the servers must agree once the ties are broken."
     })
 public final class Fuzz implements Callable<Integer> {
   private static final int CASES_PER_BATCH = 100;
@@ -146,6 +147,13 @@ public final class Fuzz implements Callable<Integer> {
               + " databases.")
   private @Nullable Path queryFile;
 
+  @Option(
+      names = "--log-format",
+      description =
+          "The query file is a log that PostgreSQL wrote with log_statement = all. Of the queries"
+              + " that differ only in values, the first is checked.")
+  private boolean logFormat;
+
   @Mixin private CrossCampaign.Options crossed = new CrossCampaign.Options();
 
   private final PrintStream out;
@@ -184,6 +192,10 @@ public final class Fuzz implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException, IOException {
+    if (logFormat && queryFile == null) {
+      System.err.println("fuzz: --log-format needs --query-file");
+      return CommandLine.ExitCode.USAGE;
+    }
     if (orm || queryFile != null) {
       return compareRowsRead();
     }
@@ -237,9 +249,14 @@ public final class Fuzz implements Callable<Integer> {
     }
     QueryFile file;
     try {
-      file = QueryFile.parse(Files.readString(queryFile));
+      String text = Files.readString(queryFile);
+      file = logFormat ? QueryLog.parse(text) : QueryFile.parse(text);
     } catch (IOException | IllegalArgumentException e) {
       System.err.println("fuzz: cannot read " + queryFile + ": " + e);
+      return CommandLine.ExitCode.USAGE;
+    }
+    if (file.queries().isEmpty()) {
+      System.err.println("fuzz: " + queryFile + " holds no query");
       return CommandLine.ExitCode.USAGE;
     }
     return campaign.replay(file);

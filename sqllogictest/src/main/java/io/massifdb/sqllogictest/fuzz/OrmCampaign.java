@@ -24,6 +24,7 @@ final class OrmCampaign {
   private static final int CASES_PER_BATCH = 500;
   private static final int SHRINK_ATTEMPTS = 150;
   private static final String READS = "reads too much";
+  private static final Verdict TIES = new Verdict.Allowed("ties in ORDER BY or LIMIT");
 
   private final String postgresUrl;
   private final String url;
@@ -58,12 +59,11 @@ final class OrmCampaign {
     try (MeteredPair pair = pair("\"$user\", public")) {
       pair.prepare(file.prologue(), List.of());
       for (NamedQuery query : file.queries()) {
-        List<Tree> statements = new ArrayList<>();
-        query.setUp().forEach(sql -> statements.add(Tree.word(sql)));
-        statements.add(Tree.word(query.sql()));
-        Tree.Listed list = new Tree.Listed(";\n", statements, 1);
-        Case tested = new Case(list, true, query.isOrdered(), false, false);
+        Case tested = asCase(query, query.sql(), query.isOrdered());
         Result result = pair.run(tested);
+        if (differsInTies(pair, query, result)) {
+          result = new Result(result.expected(), result.actual(), TIES);
+        }
         Optional<String> kind = count(result, READS);
         if (kind.isPresent() && kinds.matcher(kind.get()).find()) {
           report(pair, "query " + query.name() + ": " + kind.get(), tested, result);
@@ -72,6 +72,32 @@ final class OrmCampaign {
     }
     out.printf("%d queries%n", file.queries().size());
     return summary();
+  }
+
+  private static Case asCase(NamedQuery query, String sql, boolean ordered) {
+    List<Tree> statements = new ArrayList<>();
+    query.setUp().forEach(setUp -> statements.add(Tree.word(setUp)));
+    statements.add(Tree.word(sql));
+    return new Case(new Tree.Listed(";\n", statements, 1), true, ordered, false, false);
+  }
+
+  /// Whether the query has several right answers, because its ORDER BY or LIMIT leaves ties, and
+  /// the servers agree once the ties are broken in either direction.
+  private static boolean differsInTies(MeteredPair pair, NamedQuery query, Result result) {
+    if (!(result.verdict() instanceof Verdict.Different
+        && result.expected().outcome() instanceof Outcome.Rows expected
+        && result.actual().outcome() instanceof Outcome.Rows actual
+        && Comparison.bare(expected.columns()).equals(Comparison.bare(actual.columns()))
+        && expected.rows().size() == actual.rows().size())) {
+      return false;
+    }
+    int columns = expected.columns().size();
+    Result up = pair.run(asCase(query, query.withTiesBroken(columns, false), true));
+    Result down = pair.run(asCase(query, query.withTiesBroken(columns, true), true));
+    return !(up.verdict() instanceof Verdict.Different)
+        && !(down.verdict() instanceof Verdict.Different)
+        && up.expected().outcome() instanceof Outcome.Rows
+        && !up.expected().outcome().equals(down.expected().outcome());
   }
 
   private void batch(MeteredPair pair, long seed, int batch, int cases, boolean shrinks)

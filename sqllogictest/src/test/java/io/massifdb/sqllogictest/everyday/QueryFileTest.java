@@ -43,6 +43,15 @@ class QueryFileTest {
     assertThat(isOrdered("SELECT 'ORDER BY', rank() OVER (ORDER BY a) FROM t")).isFalse();
   }
 
+  @Test
+  void tiesAreBrokenInTheOutermostQuery() {
+    NamedQuery page = new NamedQuery("q", List.of(), "SELECT (f LIMIT 1), b ORDER BY c LIMIT 2");
+    assertThat(page.withTiesBroken(2, true))
+        .isEqualToIgnoringWhitespace("SELECT (f LIMIT 1), b ORDER BY c, 1 DESC, 2 DESC LIMIT 2");
+    assertThat(new NamedQuery("q", List.of(), "SELECT 'limit' FOR UPDATE").withTiesBroken(1, false))
+        .isEqualToIgnoringWhitespace("SELECT 'limit' ORDER BY 1 FOR UPDATE");
+  }
+
   private static boolean isOrdered(String sql) {
     return new NamedQuery("q", List.of(), sql).isOrdered();
   }
