@@ -21,7 +21,7 @@ final class FunctionRowCounts {
     List<Expression> arguments = Each.map(scan.arguments(), ConstantFolder::fold);
     double rows =
         switch (scan.function().name()) {
-          case "unnest" ->
+          case "unnest", "generate_subscripts", "_pg_expandarray" ->
               arguments.getFirst().type().isArray()
                   ? Peeking.count(arguments.getFirst(), ELEMENTS)
                   : ELEMENTS;

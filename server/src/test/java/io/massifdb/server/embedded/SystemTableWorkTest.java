@@ -58,7 +58,29 @@ class SystemTableWorkTest {
         "SELECT column_default FROM information_schema.columns WHERE table_name = 't7'",
         "SELECT 1 FROM information_schema.tables WHERE table_schema = 'public' AND table_name ="
             + " 't7'",
-        "SELECT obj_description('t7'::regclass, 'pg_class'), pg_get_serial_sequence('t7', 'id')");
+        "SELECT obj_description('t7'::regclass, 'pg_class'), pg_get_serial_sequence('t7', 'id')",
+        // Rails joins like this for each model, and JDBC's getPrimaryKeys like the last query.
+        """
+        SELECT a.attname, pg_get_expr(d.adbin, d.adrelid), t.typname FROM pg_attribute a
+        LEFT JOIN pg_attrdef d ON (d.adrelid, d.adnum) = (a.attrelid, a.attnum)
+        LEFT JOIN pg_type t ON t.oid = a.atttypid WHERE a.attrelid = 't7'::regclass\
+        """,
+        """
+        SELECT i.relname FROM pg_class t JOIN pg_index x ON x.indrelid = t.oid
+        JOIN pg_class i ON i.oid = x.indexrelid LEFT JOIN pg_namespace n ON n.oid = i.relnamespace
+        WHERE t.relname = 't7' AND n.nspname = ANY (current_schemas(false))\
+        """,
+        """
+        SELECT a.attname FROM (SELECT indrelid, indkey, generate_subscripts(indkey, 1) place
+          FROM pg_index WHERE indrelid = 't7'::regclass AND indisprimary) i
+        JOIN pg_attribute a ON a.attrelid = i.indrelid AND a.attnum = i.indkey[i.place]\
+        """,
+        """
+        SELECT a.attname, (information_schema._pg_expandarray(i.indkey)).n FROM pg_class t
+        JOIN pg_attribute a ON a.attrelid = t.oid JOIN pg_namespace n ON n.oid = t.relnamespace
+        JOIN pg_index i ON i.indrelid = a.attrelid JOIN pg_class x ON x.oid = i.indexrelid
+        WHERE n.nspname = 'public' AND t.relname = 't7' AND i.indisprimary\
+        """);
   }
 
   @BeforeAll
@@ -71,7 +93,7 @@ class SystemTableWorkTest {
     }
   }
 
-  private static void createTables(Connection connection, int from, int to) throws SQLException {
+  static void createTables(Connection connection, int from, int to) throws SQLException {
     run(connection, "BEGIN");
     for (int i = from; i < to; i++) {
       run(
