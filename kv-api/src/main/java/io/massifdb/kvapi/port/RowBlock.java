@@ -1,6 +1,5 @@
 package io.massifdb.kvapi.port;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class RowBlock {
   private final byte[][] keys;
   private final byte[][] values;
+  private final KeySearch search;
   private final Memory memory;
   private volatile @Nullable Object decoded;
 
@@ -26,6 +26,7 @@ public final class RowBlock {
     }
     this.keys = keys;
     this.values = values;
+    this.search = new KeySearch(keys);
     this.memory = memory;
   }
 
@@ -43,33 +44,12 @@ public final class RowBlock {
   }
 
   /**
-   * The first row at or above the key; {@link #size} when there is none. Whoever looks for keys in
-   * order says where the last one was: the next is mostly near, and each row that is looked at lies
-   * somewhere else in memory.
+   * The first row at or above the key; {@link #size} when there is none.
    *
    * @param from all rows before it are below the key
    */
   public int ceiling(byte[] key, int from) {
-    int low = from;
-    int step = 1;
-    while (low + step <= keys.length && isBelow(low + step - 1, key)) {
-      low += step;
-      step *= 2;
-    }
-    int high = Math.min(low + step - 1, keys.length);
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (isBelow(middle, key)) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
-  }
-
-  private boolean isBelow(int row, byte[] key) {
-    return Arrays.compareUnsigned(keys[row], key) < 0;
+    return search.ceiling(key, from);
   }
 
   /** What {@link #keep} was given last. */

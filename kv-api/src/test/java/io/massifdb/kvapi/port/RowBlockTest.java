@@ -2,6 +2,9 @@ package io.massifdb.kvapi.port;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class RowBlockTest {
@@ -20,5 +23,43 @@ class RowBlockTest {
         }
       }
     }
+  }
+
+  /** Few different bytes give shared prefixes, equal abbreviations and uneven distances. */
+  @Test
+  void findsWhatComparingEveryKeyFinds() {
+    SplittableRandom random = new SplittableRandom(1);
+    for (int round = 0; round < 500; round++) {
+      byte[] stem = bytes(random, random.nextInt(24));
+      TreeSet<byte[]> sorted = new TreeSet<>(Arrays::compareUnsigned);
+      int shared = random.nextInt(stem.length + 1);
+      for (int i = random.nextInt(100); i > 0; i--) {
+        sorted.add(key(random, stem, shared));
+      }
+      byte[][] keys = sorted.toArray(byte[][]::new);
+      RowBlock block = new RowBlock(keys, new byte[keys.length][], (_, _) -> false);
+      for (int i = 0; i < 200; i++) {
+        byte[] key = i < keys.length ? keys[i] : key(random, stem, 0);
+        int expected = sorted.headSet(key).size();
+        assertThat(block.ceiling(key, 0)).isEqualTo(expected);
+        assertThat(block.ceiling(key, random.nextInt(expected + 1))).isEqualTo(expected);
+      }
+    }
+  }
+
+  private static byte[] key(SplittableRandom random, byte[] stem, int shared) {
+    int kept = random.nextInt(shared, stem.length + 1);
+    byte[] key = bytes(random, kept + random.nextInt(4));
+    System.arraycopy(stem, 0, key, 0, kept);
+    return key;
+  }
+
+  private static byte[] bytes(SplittableRandom random, int length) {
+    byte[] choices = {0, 1, 127, -128, -1};
+    byte[] bytes = new byte[length];
+    for (int i = 0; i < length; i++) {
+      bytes[i] = choices[random.nextInt(choices.length)];
+    }
+    return bytes;
   }
 }

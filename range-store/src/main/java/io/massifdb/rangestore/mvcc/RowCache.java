@@ -40,8 +40,8 @@ public final class RowCache {
   /** How often a full cache looks for idle blocks. */
   private static final long SWEEP_NANOS = 1_000_000_000L;
 
-  /** An array without its content, and the reference to it. */
-  private static final int ARRAY_BYTES = 20;
+  /** Two arrays without their content, the references to them, and the abbreviated key. */
+  private static final int ROW_OVERHEAD_BYTES = 48;
 
   /** Dead spans get this part of the blocks' memory on top of it, or this much without blocks. */
   private static final int DEAD_SPANS_PART = 16;
@@ -131,7 +131,7 @@ public final class RowCache {
     private long rowBytes() {
       long sum = 0;
       for (int row = 0; row < rows.size(); row++) {
-        sum += rows.keys()[row].length + rows.values()[row].length + 2 * ARRAY_BYTES;
+        sum += rows.keys()[row].length + rows.values()[row].length + ROW_OVERHEAD_BYTES;
       }
       return sum;
     }

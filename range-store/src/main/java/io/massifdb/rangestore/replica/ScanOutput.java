@@ -123,7 +123,8 @@ abstract sealed class ScanOutput implements MvccScan.Rows {
       Work.checkpoint();
       evaluation.accept(rows, from, to);
       visited += to - from;
-      return visited >= VISITED_MAX || isTooLong() || isLate();
+      boolean looks = visited % ROWS_BETWEEN_LOOKS < to - from;
+      return visited >= VISITED_MAX || isTooLong() || (looks && isLate());
     }
 
     private boolean isLate() {
