@@ -3,6 +3,7 @@ package io.massifdb.expression.vector;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Integers, booleans (0 and 1), dates and times.
 public final class LongVector extends Vector {
@@ -70,6 +71,15 @@ public final class LongVector extends Vector {
   @Override
   void copyValue(Vector source, int sourceRow, int row) {
     values[row] = ((LongVector) source).values[sourceRow];
+  }
+
+  @Override
+  boolean copyValues(Vector source, int @Nullable [] rows, int from, int to, int at) {
+    long[] given = ((LongVector) source).values;
+    for (int i = from; i < to; i++) {
+      values[at + i - from] = given[rows == null ? i : rows[i]];
+    }
+    return true;
   }
 
   @Override

@@ -139,6 +139,20 @@ public final class NumericVector extends Vector {
   }
 
   @Override
+  boolean copyValues(Vector source, int @Nullable [] rows, int from, int to, int at) {
+    NumericVector given = (NumericVector) source;
+    if (given.large != null) {
+      return false;
+    }
+    for (int i = from; i < to; i++) {
+      int row = rows == null ? i : rows[i];
+      digits[at + i - from] = given.digits[row];
+      scales[at + i - from] = given.scales[row];
+    }
+    return true;
+  }
+
+  @Override
   public long memoryBytes() {
     return digits.length * 9L + (large == null ? 0 : large.length * 64L + largeBytes) + nullBytes();
   }

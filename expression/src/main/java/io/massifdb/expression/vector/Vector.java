@@ -135,9 +135,18 @@ public abstract sealed class Vector
     int at = size;
     resize(at + to - from);
     expect(source, rows, from, to);
+    if (!source.hasNulls && copyValues(source, rows, from, to, at)) {
+      return;
+    }
     for (int i = from; i < to; i++) {
       copyFrom(source, rows == null ? i : rows[i], at++);
     }
+  }
+
+  /// Copies rows that are not NULL to the rows from `at` on, in a loop without calls. Returns false
+  /// if this kind of vector has no such loop for the source.
+  boolean copyValues(Vector source, int @Nullable [] rows, int from, int to, int at) {
+    return false;
   }
 
   /// Makes room for the values of these rows, if their width varies.

@@ -15,6 +15,7 @@ import io.massifdb.expression.value.NumericArithmetic;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,25 @@ class NumericVectorTest {
       assertThat(String.valueOf(vector.get(row))).isEqualTo(text);
       assertThat(String.valueOf(copy.get(row))).isEqualTo(text);
       assertThat(String.valueOf(decoded.column(0).get(row))).isEqualTo(text);
+    }
+  }
+
+  /** Sources without NULLs and large numbers take a loop of their own. */
+  @Test
+  void appendsChosenRowsBehindThoseThatAreThere() {
+    for (int size = 4; size <= NUMBERS.size(); size++) {
+      Vector source = Vector.create(SqlType.NUMERIC, 1);
+      NUMBERS.subList(0, size).forEach(source::append);
+      Vector copy = Vector.create(SqlType.NUMERIC, 1);
+      copy.appendNull();
+      copy.appendFrom(source, new int[] {0, size - 1, 2, 1}, 1, 3);
+      copy.appendFrom(source, null, 1, 4);
+      List<String> expected =
+          IntStream.of(NUMBERS.indexOf(null), size - 1, 2, 1, 2, 3)
+              .mapToObj(row -> String.valueOf(NUMBERS.get(row)))
+              .toList();
+      assertThat(IntStream.range(0, copy.size()).mapToObj(row -> String.valueOf(copy.get(row))))
+          .isEqualTo(expected);
     }
   }
 
