@@ -344,7 +344,9 @@ public final class Casts {
   }
 
   private static Object fromJson(Object value, SqlType to) {
-    Object parsed = JsonText.parse((String) value);
+    String json = (String) value;
+    boolean isNumber = json.charAt(0) == '-' || Character.isDigit(json.charAt(0));
+    Object parsed = isNumber ? TextParser.parseNumeric(json) : JsonText.parse(json);
     if (to.kind() == TypeKind.BOOLEAN ? parsed instanceof Boolean : parsed instanceof Numeric) {
       return parsed;
     }

@@ -9,8 +9,10 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -178,6 +180,9 @@ public final class JsonbReader {
           && Arrays.equals(data, key, end, keys, from, to)) {
         return end + SEPARATOR;
       }
+      if (end - key > to - from && !hasEscapes(key, end)) {
+        return ABSENT; // Keys are ordered by their length.
+      }
       key = next(end + SEPARATOR);
     }
     return ABSENT;
@@ -320,14 +325,23 @@ public final class JsonbReader {
   /// As [#parse], but an object parses a field only when somebody asks for it. The result is valid
   /// until the next [#open].
   Object parseLazily(int value) {
-    return isObject(value) ? new LazyObject(value) : parse(value);
+    if (!isArray(value)) {
+      return isObject(value) ? new LazyObject(value) : parse(value);
+    }
+    List<Object> elements = new ArrayList<>();
+    for (int element = first(value); element != ABSENT; element = next(element)) {
+      Headroom.requireNext(elements.size());
+      elements.add(isObject(element) ? new LazyObject(element) : parse(element));
+    }
+    return elements;
   }
 
   private final class LazyObject extends AbstractMap<String, Object> {
     private final int object;
 
-    /// A filter of a path may ask for the same field once for each element of an array.
-    private final Map<String, Optional<Object>> fields = new HashMap<>();
+    /// A filter of a path may ask for the same field once for each element of an array. Most paths
+    /// ask for one field, which an immutable map holds more cheaply.
+    private Map<String, Optional<Object>> fields = Map.of();
 
     private @Nullable Map<String, Object> whole;
 
@@ -337,9 +351,20 @@ public final class JsonbReader {
 
     @Override
     public @Nullable Object get(@Nullable Object key) {
-      return key instanceof String name
-          ? fields.computeIfAbsent(name, this::find).orElse(null)
-          : null;
+      if (!(key instanceof String name)) {
+        return null;
+      }
+      Optional<Object> value = fields.get(name);
+      if (value == null) {
+        value = find(name);
+        if (fields.isEmpty()) {
+          fields = Map.of(name, value);
+        } else {
+          fields = fields.size() == 1 ? new HashMap<>(fields) : fields;
+          fields.put(name, value);
+        }
+      }
+      return value.orElse(null);
     }
 
     private Optional<Object> find(String name) {
