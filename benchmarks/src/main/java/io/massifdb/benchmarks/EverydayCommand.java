@@ -42,13 +42,21 @@ final class EverydayCommand implements Callable<Integer> {
   @Option(names = "--user", description = "superuser of both (default ${DEFAULT-VALUE})")
   private String user = "massif";
 
-  @Option(names = "--init", description = "drop the schema everyday in both and load it again")
+  @Option(
+      names = "--suite",
+      paramLabel = "NAME",
+      description = "everyday (default), or reports: large joins, and filters on jsonb and ILIKE")
+  private QuerySuite suite = QuerySuite.EVERYDAY;
+
+  @Option(names = "--init", description = "drop the suite's schema in both and load it again")
   private boolean init;
 
   @Option(
       names = "--scale",
       paramLabel = "N",
-      description = "with --init: thousands of posts, at least 3 (default ${DEFAULT-VALUE})")
+      description =
+          "with --init: units of 1,000 posts or 1,500 order lines, at least 3"
+              + " (default ${DEFAULT-VALUE})")
   private int scale = 400;
 
   @Option(
@@ -101,14 +109,14 @@ final class EverydayCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws SQLException, IOException {
-    QueryFile suite = EverydaySuite.queries();
+    QueryFile file = suite.queries();
     if (scale < 3 || warmUp < 0 || runs < 1) {
       System.err.println(
           "massif workload: --scale takes 3 or more, --warm-up 0 or more, --runs 1 or more");
       return 2;
     }
     List<Times> all =
-        suite.queries().stream()
+        file.queries().stream()
             .filter(query -> names.matcher(query.name()).find())
             .map(query -> new Times(query, runs))
             .toList();
@@ -116,8 +124,8 @@ final class EverydayCommand implements Callable<Integer> {
       System.err.println("massif workload: --queries matches no query");
       return 2;
     }
-    try (Connection postgres = connect(postgresUrl, suite);
-        Connection massif = connect(massifUrl, suite)) {
+    try (Connection postgres = connect(postgresUrl, file);
+        Connection massif = connect(massifUrl, file)) {
       for (int pass = -warmUp; pass < runs; pass++) {
         for (Times times : all) {
           Run expected = run(postgres, times.query);
@@ -138,15 +146,15 @@ final class EverydayCommand implements Callable<Integer> {
     return all.stream().anyMatch(times -> times.differs) ? 1 : 0;
   }
 
-  private Connection connect(String url, QueryFile suite) throws SQLException, IOException {
+  private Connection connect(String url, QueryFile file) throws SQLException, IOException {
     Connection connection = Endpoint.of(url, user, List.of()).connect();
     try {
       if (init) {
-        EverydaySuite.load(connection, scale);
+        suite.load(connection, scale);
         // PostgreSQL's index-only scans need the visibility map.
         EverydaySuite.execute(connection, List.of("VACUUM"));
       }
-      EverydaySuite.execute(connection, suite.prologue());
+      EverydaySuite.execute(connection, file.prologue());
       return connection;
     } catch (SQLException e) {
       connection.close();

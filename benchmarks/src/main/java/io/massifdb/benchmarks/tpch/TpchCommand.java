@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -70,6 +71,14 @@ public final class TpchCommand implements Callable<Integer> {
       description = "seconds after which a query is given up (default ${DEFAULT-VALUE})")
   private int timeout = 300;
 
+  @Option(
+      names = "--writes",
+      paramLabel = "N",
+      description =
+          "transactions per second that a second connection commits beside the queries; each"
+              + " changes an order and its lines, but no answer (default ${DEFAULT-VALUE})")
+  private int writes;
+
   @Option(names = "--out", paramLabel = "FILE", description = "query and milliseconds, with tabs")
   private @Nullable Path out;
 
@@ -85,10 +94,11 @@ public final class TpchCommand implements Callable<Integer> {
         || runs < (init ? 0 : 1)
         || (files != null && !init)
         || scale <= 0
+        || writes < 0
         || (check && scale != Queries.SCALE_OF_ANSWERS)) {
       System.err.println(
-          "massif workload: --queries takes 1 to 22, --runs 1 or more, --check a --scale of 0.01;"
-              + " --files and --runs 0 need --init");
+          "massif workload: --queries takes 1 to 22, --runs 1 or more, --writes 0 or more,"
+              + " --check a --scale of 0.01; --files and --runs 0 need --init");
       return 2;
     }
     String password = Objects.requireNonNullElse(System.getenv("MASSIF_PASSWORD"), "");
@@ -96,7 +106,15 @@ public final class TpchCommand implements Callable<Integer> {
       if (init) {
         Schema.load(connection, scale, files == null ? null : new TableFiles(files, scale));
       }
-      return runs == 0 || run(connection) ? 0 : 1;
+      if (runs == 0 || writes == 0) {
+        return runs == 0 || run(connection) ? 0 : 1;
+      }
+      try (Connection second = DriverManager.getConnection(url, user, password);
+          Writer writer = Writer.start(second, scale, writes)) {
+        boolean good = run(connection);
+        System.out.printf(Locale.ROOT, "writes %8.1f per second%n", writer.finish());
+        return good ? 0 : 1;
+      }
     }
   }
 
