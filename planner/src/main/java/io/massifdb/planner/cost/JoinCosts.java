@@ -2,6 +2,7 @@ package io.massifdb.planner.cost;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.SpanTemplate;
 import io.massifdb.planner.translate.Piece;
 
@@ -29,6 +30,13 @@ public final class JoinCosts {
   /// The first so many rows of a scan of a whole table count tenfold.
   private static final double CONFLICTING_ROWS = 1000;
 
+  /// A scan of more rows reads several pages at once, while a join looks up on one processor.
+  private static final double LONG_SCAN_ROWS = 100_000;
+
+  /// Each further row of such a scan. A lookup takes as long as about a hundred of them when the
+  /// table is in the row cache. It takes fewer when the table is not, which the planner cannot know.
+  private static final double LONG_SCAN_ROW = 0.8;
+
   private JoinCosts() {}
 
   /// What a scan of a whole table costs beyond its rows. At SERIALIZABLE it conflicts with every
@@ -40,7 +48,16 @@ public final class JoinCosts {
   /// Reading a relation by itself.
   public static double scan(Piece piece) {
     LookupTarget target = piece.lookup();
-    return target == null ? piece.rows() : target.scanCost();
+    if (target == null) {
+      return piece.rows();
+    }
+    double cost = target.scanCost();
+    // A secondary index would be a second copy of the table in the row cache.
+    boolean readsTable =
+        piece.plan() instanceof PhysicalPlan.IndexScan scan && scan.index().primary();
+    return readsTable && cost > LONG_SCAN_ROWS
+        ? LONG_SCAN_ROWS + (cost - LONG_SCAN_ROWS) * LONG_SCAN_ROW
+        : cost;
   }
 
   /// A join by hash of inputs that are there, without what it delivers.
