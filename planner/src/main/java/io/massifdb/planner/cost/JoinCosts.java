@@ -34,7 +34,8 @@ public final class JoinCosts {
   private static final double LONG_SCAN_ROWS = 100_000;
 
   /// Each further row of such a scan. A lookup takes as long as about a hundred of them when the
-  /// table is in the row cache. It takes fewer when the table is not, which the planner cannot know.
+  /// table is in the row cache. It takes fewer when the table is not, which the planner cannot
+  /// know.
   private static final double LONG_SCAN_ROW = 0.8;
 
   private JoinCosts() {}
