@@ -154,6 +154,11 @@ public final class Fuzz implements Callable<Integer> {
               + " that differ only in values, the first is checked.")
   private boolean logFormat;
 
+  @Option(
+      names = "--answers-only",
+      description = "With --orm or --query-file: do not count the rows read, which is faster.")
+  private boolean answersOnly;
+
   @Mixin private CrossCampaign.Options crossed = new CrossCampaign.Options();
 
   private final PrintStream out;
@@ -199,6 +204,10 @@ public final class Fuzz implements Callable<Integer> {
     if (orm || queryFile != null) {
       return compareRowsRead();
     }
+    if (answersOnly) {
+      System.err.println("fuzz: --answers-only needs --orm or --query-file");
+      return CommandLine.ExitCode.USAGE;
+    }
     if (interleavings != null) {
       return interleave(interleavings);
     }
@@ -243,7 +252,7 @@ public final class Fuzz implements Callable<Integer> {
               + " --missing, --interleavings and --schemas");
       return CommandLine.ExitCode.USAGE;
     }
-    OrmCampaign campaign = new OrmCampaign(postgresUrl, url, kinds, out);
+    OrmCampaign campaign = new OrmCampaign(postgresUrl, url, kinds, !answersOnly, out);
     if (queryFile == null) {
       return campaign.generate(seed, firstBatch, queries, !noShrink);
     }

@@ -12,8 +12,9 @@ import java.util.stream.Collectors;
 final class MeteredPair implements AutoCloseable {
   private final Server postgres;
   private final Server massif;
+  private final boolean countsRows;
 
-  /// What one server did. `rowsRead` is 0 after a failure.
+  /// What one server did. `rowsRead` is 0 after a failure, and when rows are not counted.
   record Run(Outcome outcome, long rowsRead) {}
 
   record Result(Run expected, Run actual, Verdict verdict) {
@@ -23,7 +24,8 @@ final class MeteredPair implements AutoCloseable {
     }
   }
 
-  MeteredPair(Server postgres, Server massif) {
+  MeteredPair(Server postgres, Server massif, boolean countsRows) {
+    this.countsRows = countsRows;
     this.postgres = postgres;
     this.massif = massif;
   }
@@ -76,11 +78,14 @@ final class MeteredPair implements AutoCloseable {
     return plan(massif, tested, "EXPLAIN ");
   }
 
-  private static Run run(Server server, RowsRead counter, Case tested) {
+  private Run run(Server server, RowsRead counter, Case tested) {
     return afterSetUp(
         server,
         tested,
         query -> {
+          if (!countsRows) {
+            return new Run(server.run(query), 0);
+          }
           long before = total(server, counter);
           Outcome outcome = server.run(query);
           return new Run(

@@ -29,12 +29,14 @@ final class OrmCampaign {
   private final String postgresUrl;
   private final String url;
   private final Pattern kinds;
+  private final boolean countsRows;
   private final PrintStream out;
   private final Map<String, Integer> counts = new TreeMap<>();
   private boolean different;
   private boolean costly;
 
-  OrmCampaign(String postgresUrl, String url, Pattern kinds, PrintStream out) {
+  OrmCampaign(String postgresUrl, String url, Pattern kinds, boolean countsRows, PrintStream out) {
+    this.countsRows = countsRows;
     this.postgresUrl = postgresUrl;
     this.url = url;
     this.kinds = kinds;
@@ -175,9 +177,12 @@ final class OrmCampaign {
       comment("PostgreSQL: " + result.expected().outcome().text());
       comment("MassifDB:   " + result.actual().outcome().text());
     }
-    comment(
-        "PostgreSQL read " + result.expected().rowsRead() + " rows:\n" + pair.expectedPlan(tested));
-    comment("MassifDB read " + result.actual().rowsRead() + " rows:\n" + pair.actualPlan(tested));
+    comment("PostgreSQL" + rowsRead(result.expected()) + pair.expectedPlan(tested));
+    comment("MassifDB" + rowsRead(result.actual()) + pair.actualPlan(tested));
+  }
+
+  private String rowsRead(MeteredPair.Run run) {
+    return countsRows ? " read " + run.rowsRead() + " rows:\n" : " planned:\n";
   }
 
   private void comment(String text) {
@@ -192,6 +197,7 @@ final class OrmCampaign {
   private MeteredPair pair(String searchPath) {
     return new MeteredPair(
         new Server(postgresUrl, Fuzz.properties(), searchPath),
-        new Server(url, Fuzz.properties(), searchPath));
+        new Server(url, Fuzz.properties(), searchPath),
+        countsRows);
   }
 }
