@@ -1,6 +1,7 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.Expression;
+import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,10 +22,22 @@ public final class ConditionOrder {
     return ordered;
   }
 
+  /// Moves only what it must: a condition that may fail stands behind all that cannot, as it does
+  /// in PostgreSQL, where it costs more.
+  public static List<Expression> harmlessFirst(List<Expression> conditions) {
+    if (conditions.size() < 2) {
+      return conditions;
+    }
+    List<Expression> ordered = new ArrayList<>(conditions);
+    ordered.sort(Comparator.comparing(condition -> cost(condition) == LAST));
+    return ordered;
+  }
+
   private static int cost(Expression condition) {
     return switch (condition) {
       case Expression.Call call when isComparison(call) -> cost(call.arguments());
-      case Expression.Call call when isLike(call) -> 2 * cost(call.arguments());
+      case Expression.Call call when isLike(call) ->
+          (int) Math.min(LAST, 2L * cost(call.arguments()));
       case Expression.Column _ -> 1;
       case Expression.Not not -> cost(not.operand());
       case Expression.In in -> cost(in.children());
@@ -53,7 +66,7 @@ public final class ConditionOrder {
   private static int cost(List<Expression> operands) {
     int cost = 0;
     for (Expression operand : operands) {
-      if (operand instanceof Expression.Column column) {
+      if (withoutWidening(operand) instanceof Expression.Column column) {
         cost +=
             switch (column.type().kind().representation()) {
               case LONG, DOUBLE -> 1;
@@ -67,8 +80,21 @@ public final class ConditionOrder {
     return cost;
   }
 
+  private static Expression withoutWidening(Expression operand) {
+    if (operand instanceof Expression.Cast cast && cast.type().user() == null) {
+      TypeKind from = cast.operand().type().kind();
+      TypeKind to = cast.type().kind();
+      if ((from == TypeKind.VARCHAR && to == TypeKind.TEXT)
+          || (from.isInteger() && to == TypeKind.INT8)) {
+        return cast.operand();
+      }
+    }
+    return operand;
+  }
+
   private static boolean isGiven(Expression operand) {
     return operand instanceof Expression.Constant
+        || withoutWidening(operand) instanceof Expression.Correlation
         || operand instanceof Expression.Parameter
         || (operand instanceof Expression.Cast cast
             && cast.operand() instanceof Expression.Parameter);

@@ -9,6 +9,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.ConditionOrder;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
@@ -208,7 +209,13 @@ public final class Leaves {
         value ->
             IndexExpressions.replace(
                 ExpressionTree.mapColumns(value, column -> ordinals[column]), layout, generated);
-    List<Expression> conjuncts = Each.map(conditions, ofTable);
+    // A volatile condition keeps its place, which decides how often it is called.
+    List<Expression> conjuncts =
+        Each.map(
+            Each.any(conditions, ExpressionTree::isVolatile)
+                ? conditions
+                : ConditionOrder.harmlessFirst(conditions),
+            ofTable);
     AccessPaths.Read read =
         new AccessPaths.Read(
             layout,
