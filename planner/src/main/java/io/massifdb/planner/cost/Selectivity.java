@@ -9,9 +9,11 @@ import io.massifdb.expression.Expression.IsNull;
 import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.Expression.Or;
 import io.massifdb.expression.Expression.Quantified;
+import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.peek.ColumnShare;
+import io.massifdb.planner.peek.PatternShare;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -27,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// there are any, else by rules of thumb in the spirit of PostgreSQL's defaults.
 public final class Selectivity {
   static final double EQUAL = 0.01;
-
-  private static final double LIKE = 0.05;
 
   /// Bounds that seem to leave nothing between them: statistics are not that exact.
   private static final double BETWEEN_MIN = 0.0001;
@@ -162,10 +162,24 @@ public final class Selectivity {
     return switch (call.function().name()) {
       case "=" -> equal(column, value);
       case "<>" -> Math.max(0, present(column) - equal(column, value));
-      case "~~", "~~*" -> LIKE;
-      case "!~~", "!~~*" -> 1 - LIKE;
+      case "~~", "~~*" -> matching(call);
+      case "!~~", "!~~*" -> Math.max(0, present(call.arguments().getFirst()) - matching(call));
       default -> OTHER;
     };
+  }
+
+  /// The share of the rows that match the pattern of the call, whether or not the call negates
+  /// that.
+  private double matching(Call call) {
+    Expression operand = call.arguments().getFirst();
+    Expression column = operand instanceof Expression.Cast cast ? cast.operand() : operand;
+    ColumnStatistics known = column instanceof Column ? statistics(column) : null;
+    return known == null
+            || !column.type().kind().isText()
+            || call.function().origin() instanceof Function.Origin.Routine
+            || !ExpressionTree.isPushable(operand)
+        ? PatternShare.GUESS
+        : Peeking.share(new PatternShare(known, column.type(), call));
   }
 
   /// The share of the rows in which it is not NULL.

@@ -32,7 +32,7 @@ public final class Peeking {
   private final Map<Question, Integer> answers = new LinkedHashMap<>();
 
   /// The join search asks for the same share many times.
-  private final Map<ColumnShare, Double> shares = new HashMap<>();
+  private final Map<Question, Double> shares = new HashMap<>();
 
   /// By identity, because the planner also makes up parameters to stand for unknown values.
   private final Set<Expression> parameters = Collections.newSetFromMap(new IdentityHashMap<>(4));
@@ -115,7 +115,20 @@ public final class Peeking {
       return question.estimate(RunValues.NONE::of);
     }
     Peeking current = CURRENT.get();
-    return current.shares.computeIfAbsent(question, current::estimate);
+    return current.shares.computeIfAbsent(question, _ -> current.estimate(question));
+  }
+
+  public static double share(PatternShare question) {
+    if (!CURRENT.isBound()) {
+      return question.estimate(RunValues.NONE);
+    }
+    Peeking current = CURRENT.get();
+    boolean varies = about(question.pattern()) != null;
+    if (varies) {
+      current.note(question);
+    }
+    return current.shares.computeIfAbsent(
+        question, _ -> question.estimate(varies ? current.values : RunValues.NONE));
   }
 
   /// Values that cannot be computed early, such as those of an outer row, stay unknown.

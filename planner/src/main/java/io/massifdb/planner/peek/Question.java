@@ -7,7 +7,7 @@ import java.util.OptionalDouble;
 
 /// Something that the planner wanted to know about the values of a run. An answer is the number of
 /// a class of values, so that many runs give the same one.
-public sealed interface Question permits Question.Truth, Question.Count, ColumnShare {
+public sealed interface Question permits Question.Truth, Question.Count, ColumnShare, PatternShare {
   /// The answer where a value is missing, or its computation fails.
   int UNKNOWN = Integer.MIN_VALUE;
 

@@ -112,6 +112,11 @@ public final class ConstantFolder {
     }
   }
 
+  /// A context without a session, in which a computation that takes long fails.
+  public static EvaluationContext impatient() {
+    return new Impatient();
+  }
+
   /// The cache of plans weighs a plan by its text, so it must not keep what `repeat` makes of a few
   /// characters. An array takes much more than its text by nature.
   private static boolean isInflated(@Nullable Object value, List<Expression> operands) {

@@ -167,6 +167,21 @@ class ValuePlansTest {
   }
 
   @Test
+  void aPageWalksAnIndexOnlyForAPatternThatManyRowsMatch() throws SQLException {
+    for (String operator : List.of("LIKE", "ILIKE")) {
+      String sql = "SELECT id FROM task WHERE note " + operator + " ? ORDER BY at LIMIT 3";
+      assertThat(read(3, sql, "%te 3")).isLessThan(FEW);
+      assertThat(query("EXPLAIN " + sql, "%te 3")).anyMatch(it -> it.contains("task_at_idx"));
+      assertThat(query("EXPLAIN " + sql, "%nothing%")).noneMatch(it -> it.contains("task_at_idx"));
+      assertThat(query(sql, "%nothing%")).isEmpty();
+      assertThat(query(sql, (Object) null)).isEmpty();
+      // The estimate must not raise the error of a pattern that no row meets.
+      assertThat(query("SELECT id FROM task WHERE id = 0 AND note " + operator + " ?", "%n\\"))
+          .isEmpty();
+    }
+  }
+
+  @Test
   void theTimeCountsAsAValue() throws SQLException {
     assertThat(read(24, "SELECT note FROM task WHERE at > now() - interval '1 day'"))
         .isLessThan(FEW);
