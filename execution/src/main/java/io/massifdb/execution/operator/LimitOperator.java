@@ -2,8 +2,10 @@ package io.massifdb.execution.operator;
 
 import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Limit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +38,20 @@ public final class LimitOperator implements Operator {
             plan.limit(), SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE, "LIMIT", context);
     toDeliver = limit < 0 ? Long.MAX_VALUE : limit;
     last = null;
-    // Also for LIMIT 0: a system table checks the privileges of its reader when it is opened.
-    input.open();
+    if (needsInput(toDeliver, plan.input())) {
+      input.open();
+    }
+  }
+
+  /// Opening an input can take all its work, as for a sort, so `LIMIT 0` leaves it closed. System
+  /// tables are the exception, since they check the privileges of their reader when they open.
+  public static boolean needsInput(long limit, PhysicalPlan input) {
+    return limit != 0 || readsSystemTable(input);
+  }
+
+  private static boolean readsSystemTable(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.SystemTableScan
+        || Each.any(plan.children(), LimitOperator::readsSystemTable);
   }
 
   @Override

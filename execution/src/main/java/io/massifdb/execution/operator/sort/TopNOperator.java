@@ -3,6 +3,7 @@ package io.massifdb.execution.operator.sort;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.LimitOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.vector.Batch;
@@ -66,14 +67,14 @@ public final class TopNOperator implements Operator {
 
   private RowStore collect(long wanted) {
     RowStore rows = new RowStore(plan.types(), context.memory());
+    if (!LimitOperator.needsInput(wanted, plan.input())) {
+      return rows;
+    }
     long threshold = wanted > Integer.MAX_VALUE / 2 ? Long.MAX_VALUE : Math.max(wanted * 2, 4096);
     try (input) {
       input.open();
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
         context.evaluation().checkCancelled();
-        if (wanted == 0) {
-          break;
-        }
         if (overflow != null) {
           overflow.add(batch);
           continue;
