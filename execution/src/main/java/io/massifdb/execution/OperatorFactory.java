@@ -65,7 +65,6 @@ import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
-import io.massifdb.planner.plan.PhysicalPlan.DistinctOn;
 import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
@@ -208,8 +207,6 @@ public final class OperatorFactory {
       case Sort sort -> incremental(sort, input -> new SortOperator(sort, input, context));
       case TopN top -> new TopNOperator(top, create(top.input()), context);
       case Limit limit -> new LimitOperator(limit, create(limit.input()), scope);
-      case DistinctOn distinct ->
-          new DistinctOperator(distinct, distinct.keys(), create(distinct.input()), context);
       case Window window ->
           incremental(window, input -> new WindowOperator(window, input, context));
       case HashJoin join ->

@@ -120,6 +120,26 @@ public final class MapDataAccess implements DataAccess {
     };
   }
 
+  /// Serves the reads of a first entry, and leaves the others to a scan.
+  @Override
+  public List<@Nullable Page> firstPages(List<PageRead> reads) {
+    List<@Nullable Page> pages = new ArrayList<>();
+    for (PageRead read : reads) {
+      pages.add(read.rowLimit() == 1 ? firstEntry(read) : null);
+    }
+    return pages;
+  }
+
+  private Page firstEntry(PageRead read) {
+    Chunks chunks = scan(read.spans(), read.reverse(), read.program(), 1, Locking.NONE);
+    long visited = 1;
+    Chunk chunk = chunks.next(1);
+    for (; chunk != null && chunk.rows() == 0; visited++) {
+      chunk = chunks.next(1);
+    }
+    return new Page(chunk == null ? new Chunk(null, 0, List.of()) : chunk, visited, null);
+  }
+
   private static Chunk raw(List<Map.Entry<Key, byte[]>> entries) {
     List<KeyValue> pairs = new ArrayList<>();
     entries.forEach(entry -> pairs.add(new KeyValue(entry.getKey(), entry.getValue())));

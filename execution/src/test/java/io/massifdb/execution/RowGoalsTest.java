@@ -7,6 +7,7 @@ import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,6 +67,8 @@ class RowGoalsTest {
           Merge Append; SELECT k, count(*) FROM (SELECT day AS k FROM p UNION ALL SELECT id FROM m) u GROUP BY k ORDER BY k
           Apply Left Join; SELECT m.id, u.k FROM m LEFT JOIN (SELECT author, id AS k FROM p UNION ALL SELECT day, -id FROM p) u ON u.author = m.id ORDER BY m.id DESC, u.k
           Apply Join; SELECT id FROM p WHERE day <= (SELECT id FROM m WHERE mail = 'm701') ORDER BY day DESC, id
+          Lookup Anti Join; SELECT id FROM m WHERE NOT EXISTS (SELECT FROM p WHERE p.day = m.id AND p.score > 70) ORDER BY id
+          Streaming Aggregate; SELECT day, sum(score) FROM p GROUP BY day HAVING count(*) > 9 ORDER BY day
           Apply Join; SELECT m.id, p.id FROM m JOIN p ON p.id IN (m.id, m.id * 2) WHERE m.id < 5 ORDER BY 1, 2
           """)
   void pagesOfAllSizes(String node, String sql) {
@@ -91,6 +94,23 @@ class RowGoalsTest {
     return rows.stream().skip(offset).limit(limit).toList();
   }
 
+  /// The join of the small table is held in memory, and must keep the order when memory is short.
+  @Test
+  void aPageKeepsItsOrderThroughSubQueriesOfASmallTable() {
+    String sql =
+        """
+        SELECT p.id, s.id FROM p JOIN (SELECT id FROM m ORDER BY name, id LIMIT 900) s ON s.id = p.author
+        WHERE s.id NOT IN (SELECT author FROM p WHERE day = 21) OR s.id < 99 ORDER BY p.id DESC LIMIT 25\
+        """;
+    INDEXED.setOperatorBytes(2000);
+    try {
+      assertThat(INDEXED.explain(sql)).noneMatch(line -> line.contains("Sort Key: id DESC"));
+      assertThat(INDEXED.run(sql).rows()).hasSize(25).isEqualTo(PLAIN.run(sql).rows());
+    } finally {
+      INDEXED.setOperatorBytes(MemoryBudget.DEFAULT_BYTES / 4);
+    }
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',
@@ -108,6 +128,11 @@ class RowGoalsTest {
           2;   SELECT max(k) FROM (SELECT day AS k FROM p UNION ALL SELECT id FROM m) u
           5;   SELECT count(*) FROM p LEFT JOIN m ON m.mail = 'm' || p.author LEFT JOIN m b ON b.id = p.day WHERE p.id <= 5
           10;  SELECT count(*) FROM m LEFT JOIN p ON p.author = m.id WHERE m.id = 4
+          30;  SELECT m.id, l.id FROM m, LATERAL (SELECT * FROM p WHERE author = m.id ORDER BY day DESC LIMIT 1) l WHERE m.id BETWEEN 2899 AND 2901 AND l.day < 0
+          10;  SELECT id FROM m WHERE id BETWEEN 2899 AND 2901 AND (name = 'n1' OR EXISTS (SELECT FROM p WHERE p.author = m.id)) ORDER BY id
+          40;  SELECT id FROM m WHERE id <= 702 AND EXISTS (SELECT FROM p WHERE p.day = m.id) ORDER BY id DESC LIMIT 5
+          0;   SELECT score, count(*) FROM p GROUP BY score ORDER BY 2 LIMIT 0
+          0;   SELECT score, rank() OVER (ORDER BY score) FROM p JOIN m ON m.id = p.score LIMIT 0
           """)
   void readsAtMost(int entries, String sql) {
     String plan = String.join("\n", INDEXED.explain(sql));

@@ -78,7 +78,6 @@ final class FragmentCodec {
                   .addAllRightKeys(bytesOfAll(join.rightKeys()))
                   .addAllNullEqual(join.nullEqual())
                   .setCondition(bytes(join.condition()))
-                  .setNullAware(join.nullAware())
                   .addAllRightColumns(columnsOf(join.right()))
                   .setRightShuffled(join.right() instanceof Shuffle)
                   .addAllRightBatches(
@@ -200,7 +199,7 @@ final class FragmentCodec {
             expressions(in.getRightKeysList()),
             in.getNullEqualList(),
             optional(in.getCondition()),
-            in.getNullAware());
+            /* ordered= */ false);
       }
       case AGGREGATION ->
           new PartialAggregate(

@@ -192,7 +192,8 @@ public final class AccessPaths {
     }
     double rows = estimator.rows(whole.plan());
     double sorting = whole.cost() + rows * SORT_COST;
-    Ordered ordered = inOrder(read, first, rows, sorting);
+    double premium = first.count() < rows ? PlanCosts.pagePremium(whole.plan(), sorting) : 0;
+    Ordered ordered = inOrder(read, first, rows, sorting + premium);
     if (ordered != null && ordered.order().keys() == first.keys().size()) {
       return first.limited(ordered.read(read));
     }

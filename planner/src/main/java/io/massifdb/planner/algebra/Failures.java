@@ -51,6 +51,10 @@ public final class Failures {
     return Trees.anyNode(root, Failures::nodeMayFail);
   }
 
+  public static boolean mayFail(List<RexNode> expressions) {
+    return Trees.anyPart(expressions, Failures::partMayFail);
+  }
+
   /// The errors that queries commonly avoid by a condition: a division by a column, and a
   /// conversion of text.
   public static boolean needsGuard(RexNode expression) {
@@ -71,7 +75,7 @@ public final class Failures {
       case Sort sort -> Trees.expressions(sort).stream().anyMatch(it -> Trees.count(it) < 0);
       case Aggregate aggregate ->
           aggregate.getAggCallList().stream().anyMatch(call -> !isTotal(call));
-      default -> Trees.anyPart(Trees.expressions(node), Failures::partMayFail);
+      default -> mayFail(Trees.expressions(node));
     };
   }
 

@@ -38,6 +38,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -366,14 +367,9 @@ public final class CardinalityEstimator {
       @Nullable Expression condition) {
     double left = rows(join.left());
     double right = rows(join.right());
-    List<Double> shares = new ArrayList<>();
-    for (int i = 0; i < leftKeys.size(); i++) {
-      shares.add(
-          equalShare(
-              distinct(join.left(), leftKeys.get(i), left),
-              distinct(join.right(), rightKeys.get(i), right)));
-    }
-    double share = together(shares) * share(condition, bothColumns(join));
+    double share =
+        equalShare(new Keys(join.left(), leftKeys, left), new Keys(join.right(), rightKeys, right))
+            * share(condition, bothColumns(join));
     return kind.marksRight()
         ? joinRows(kind, partners(kind, join.left(), leftKeys, left), right, share)
         : joinRows(kind, left, partners(kind, join.right(), rightKeys, right), share);
@@ -440,8 +436,34 @@ public final class CardinalityEstimator {
 
   /// Share of the pairs of rows whose values are equal: the smaller set of values is taken to lie
   /// within the larger one.
-  public static double equalShare(double leftDistinct, double rightDistinct) {
+  private static double equalShare(double leftDistinct, double rightDistinct) {
     return 1 / Math.max(1, Math.max(leftDistinct, rightDistinct));
+  }
+
+  /// The expressions that a join compares on one of its sides, which has so many rows.
+  public record Keys(PhysicalPlan plan, List<Expression> values, double rows) {}
+
+  /// Share of the pairs of rows that are equal in all keys. Several columns of one table have no
+  /// more combinations than it has rows, and the table with more combinations is taken to refer to
+  /// the other one, as by a composite foreign key.
+  public double equalShare(Keys left, Keys right) {
+    List<Double> shares = new ArrayList<>();
+    for (int i = 0; i < left.values().size(); i++) {
+      shares.add(
+          equalShare(
+              distinct(left.plan(), left.values().get(i), left.rows()),
+              distinct(right.plan(), right.values().get(i), right.rows())));
+    }
+    if (shares.size() < 2) {
+      return together(shares);
+    }
+    OptionalDouble ofLeft = origins.combinationsInOneTable(left.plan(), left.values());
+    OptionalDouble ofRight = origins.combinationsInOneTable(right.plan(), right.values());
+    if (ofLeft.isEmpty() || ofRight.isEmpty()) {
+      return together(shares);
+    }
+    double referred = 1 / Math.min(ofLeft.getAsDouble(), ofRight.getAsDouble());
+    return Math.clamp(referred, together(shares), Collections.min(shares));
   }
 
   /// Several equalities are rarely independent: each further one counts for the root of the one

@@ -10,7 +10,6 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import io.massifdb.planner.plan.PhysicalPlan.Binary;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
-import io.massifdb.planner.plan.PhysicalPlan.DistinctOn;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
@@ -24,9 +23,11 @@ import io.massifdb.planner.plan.PhysicalPlan.TopN;
 import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.statistics.ColumnStatistics;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +90,22 @@ final class ColumnOrigins {
     return ofTables.values().stream().reduce(combinations, (a, b) -> a * b);
   }
 
+  /// As [#combinations], if all values are columns of one table and have statistics.
+  OptionalDouble combinationsInOneTable(PhysicalPlan plan, List<Expression> values) {
+    List<Integer> columns = new ArrayList<>();
+    Set<Long> tables = new HashSet<>();
+    for (Expression value : values) {
+      if (!(value instanceof Column column) || column(plan, column.index()) == null) {
+        return OptionalDouble.empty();
+      }
+      columns.add(column.index());
+      tables.add(origins(plan, column.index()).getFirst().tableId());
+    }
+    return tables.size() == 1
+        ? OptionalDouble.of(combinations(plan, columns))
+        : OptionalDouble.empty();
+  }
+
   /// One for each input of a union; empty when the column is computed, or nothing is known.
   private List<Origin> origins(PhysicalPlan plan, int column) {
     return switch (plan) {
@@ -142,7 +159,6 @@ final class ColumnOrigins {
       case Sort sort -> origins(sort.input(), column);
       case TopN top -> origins(top.input(), column);
       case Limit limit -> origins(limit.input(), column);
-      case DistinctOn distinct -> origins(distinct.input(), column);
       default -> List.of();
     };
   }

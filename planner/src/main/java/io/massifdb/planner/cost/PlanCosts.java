@@ -32,6 +32,9 @@ public final class PlanCosts {
   /// One comparison of two rows; a sort makes log2(n) of them for each row.
   private static final double COMPARISON = 0.25;
 
+  /// About four milliseconds.
+  private static final double PAGE_PREMIUM_MAX = 50_000;
+
   private final CardinalityEstimator estimator;
   private final IdentityHashMap<PhysicalPlan, Cost> known = new IdentityHashMap<>(4);
 
@@ -52,6 +55,20 @@ public final class PlanCosts {
     return of(plan).total();
   }
 
+  /// How much more a plan that stops early may cost, if it replaces one of this cost that scans a
+  /// whole table. Such a scan conflicts with every writer of the table, is six times slower where
+  /// writes have dropped its rows from the row cache, and grows with the table while a page does
+  /// not.
+  public static double pagePremium(PhysicalPlan whole, double cost) {
+    return scansWholeTable(whole) ? Math.min(cost, PAGE_PREMIUM_MAX) : 0;
+  }
+
+  private static boolean scansWholeTable(PhysicalPlan plan) {
+    return plan instanceof IndexScan scan
+        ? scan.spans().isAll() && scan.limit() == null
+        : Each.any(plan.children(), PlanCosts::scansWholeTable);
+  }
+
   private Cost compute(PhysicalPlan plan) {
     return switch (plan) {
       case IndexScan scan -> scan(scan);
@@ -59,7 +76,7 @@ public final class PlanCosts {
       case PhysicalPlan.InvertedScan scan -> Cost.blocking(2 * READ + scan.rows() * JoinCosts.SEEK);
       case SystemTableScan scan -> Cost.blocking(scan.access().cost());
       case PhysicalPlan.Leaf leaf -> new Cost(0, rows(leaf) * JoinCosts.OUTPUT);
-      case LookupJoin join -> lookups(join, JoinCosts.SEEK + join.partners());
+      case LookupJoin join -> lookups(join, JoinCosts.SEEK + entriesRead(join));
       case KeyLookup lookup -> lookups(lookup, JoinCosts.SEEK);
       case PhysicalPlan.LockRows lock -> lookups(lock, JoinCosts.SEEK);
       case HashJoin join ->
@@ -99,6 +116,11 @@ public final class PlanCosts {
     return scan.limit() == null
         ? all
         : Cost.blocking(all.until(CAUTION * rows(scan) / estimator.rowsWithoutLimit(scan)));
+  }
+
+  /// A read of its own for each key costs about as much as a second seek.
+  private static double entriesRead(LookupJoin join) {
+    return join.needsOnePartner() ? Math.min(join.partners(), JoinCosts.SEEK) : join.partners();
   }
 
   private Cost lookups(PhysicalPlan.Unary join, double each) {

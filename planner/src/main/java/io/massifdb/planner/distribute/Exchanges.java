@@ -118,11 +118,11 @@ public final class Exchanges {
   }
 
   private @Nullable PhysicalPlan shuffledJoin(HashJoin join) {
-    PhysicalPlan left = anywhere(join.left());
+    PhysicalPlan left = join.ordered() ? null : anywhere(join.left());
     if (left == null) {
       return null;
     }
-    PhysicalPlan right = !join.nullAware() && shuffles.pays(join) ? anywhere(join.right()) : null;
+    PhysicalPlan right = shuffles.pays(join) ? anywhere(join.right()) : null;
     if (right != null) {
       return with(join, new Shuffle(left, join.leftKeys()), new Shuffle(right, join.rightKeys()));
     }
@@ -180,6 +180,6 @@ public final class Exchanges {
         join.rightKeys(),
         join.nullEqual(),
         join.condition(),
-        join.nullAware());
+        join.ordered());
   }
 }

@@ -15,7 +15,6 @@ import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
-import io.massifdb.planner.plan.PhysicalPlan.DistinctOn;
 import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
@@ -129,7 +128,6 @@ final class ExplainTree {
       case Sort sort -> sort.presorted().isEmpty() ? "Sort" : "Incremental Sort";
       case TopN _ -> "Top-N Sort";
       case Limit _ -> "Limit";
-      case DistinctOn _ -> "Distinct On";
       case Window _ -> "Window";
       case HashJoin join -> join("Hash", join.kind());
       case MergeJoin join -> join("Merge", join.kind());

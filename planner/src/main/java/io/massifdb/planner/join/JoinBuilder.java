@@ -32,6 +32,12 @@ final class JoinBuilder {
   /// it must promise to be so many times cheaper.
   private static final double GAIN_MIN = 2;
 
+  /// The most rows, by estimate, of a right side that an ordered join holds in memory.
+  private static final double HELD_ROWS_MAX = 1000;
+
+  /// The cost bounds the rows that it reads, in case that the estimate of its filter is far off.
+  private static final double HELD_COST_MAX = 100_000;
+
   private final CardinalityEstimator estimator;
   private final PlannerSettings settings;
   private final LookupPaths paths;
@@ -122,18 +128,52 @@ final class JoinBuilder {
             List.of());
     Piece leading =
         new Piece(distinct, positions, Math.min(right.rows(), estimator.rows(distinct)));
-    Piece joined = streamed(JoinKind.INNER, leading, left, conditions.all(), false);
+    Piece joined =
+        readForEachRow(
+            JoinKind.INNER, leading, left, Conditions.of(conditions.all(), leading, left), false);
     return joined == null ? null : new Piece(joined.plan(), joined.positions(), rows);
   }
 
-  /// A join that keeps the order of the left rows and reads only the partners of those that it is
-  /// asked for; null when there is none.
+  /// A join that keeps the order of the left rows and takes only as many of them as it needs; null
+  /// when there is none.
+  ///
+  /// @param leftRows how many it will probably take
   @Nullable Piece streamed(
-      JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean mayRepeat) {
+      JoinKind kind,
+      Piece left,
+      Piece right,
+      List<Expression> conjuncts,
+      boolean mayRepeat,
+      double leftRows) {
     if (!settings.allows(Technique.LOOKUP_JOIN)) {
       return null;
     }
     Conditions conditions = Conditions.of(conjuncts, left, right);
+    Piece read = readForEachRow(kind, left, right, conditions, mayRepeat);
+    Piece held = heldInMemory(kind, left, right, conditions);
+    if (read == null || held == null) {
+      return read == null ? held : read;
+    }
+    double share = PlanCosts.CAUTION * leftRows / left.rows();
+    return costs.of(held.plan()).until(share) < costs.of(read.plan()).until(share) ? held : read;
+  }
+
+  /// A join with a right side that is read whole and is small enough never to spill; else null.
+  private @Nullable Piece heldInMemory(
+      JoinKind kind, Piece left, Piece right, Conditions conditions) {
+    boolean hashes = !conditions.equalities().isEmpty();
+    if (kind.keepsRight()
+        || right.rows() > (hashes ? HELD_ROWS_MAX : 1)
+        || costs.total(right.plan()) > HELD_COST_MAX
+        || !settings.allows(Technique.HASH_JOIN)) {
+      return null;
+    }
+    return build(
+        kind, left, right, conditions.equalities(), conditions.rest(), /* ordered= */ true);
+  }
+
+  private @Nullable Piece readForEachRow(
+      JoinKind kind, Piece left, Piece right, Conditions conditions, boolean mayRepeat) {
     Piece lookup = lookup(kind, left, right, conditions, mayRepeat, /* always= */ true);
     // Only a join that stops at the first partner can beat lookups.
     if (lookup != null
@@ -142,7 +182,7 @@ final class JoinBuilder {
                 < left.rows() * PlanCosts.READ)) {
       return lookup;
     }
-    Piece each = forEachRow(kind, left, right, conjuncts, null);
+    Piece each = forEachRow(kind, left, right, conditions.all(), null);
     return each != null && (lookup == null || costs.total(each.plan()) < costs.total(lookup.plan()))
         ? each
         : lookup;
@@ -361,6 +401,16 @@ final class JoinBuilder {
 
   private Piece build(
       JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
+    return build(kind, left, right, equalities, rest, /* ordered= */ false);
+  }
+
+  private Piece build(
+      JoinKind kind,
+      Piece left,
+      Piece right,
+      List<Equality> equalities,
+      List<Expression> rest,
+      boolean ordered) {
     Piece shape = shape(kind, left, right);
     Piece pairs = kind.showsRight() ? shape : shape(JoinKind.INNER, left, right);
     Expression condition = ExpressionTree.and(pairs.map(rest));
@@ -377,20 +427,17 @@ final class JoinBuilder {
                 Each.map(equalities, equality -> right.map(equality.right())),
                 Each.map(equalities, Equality::nullEqual),
                 condition,
-                false);
+                ordered);
     double rows = rows(kind, left, right, equalities, rest);
     return new Piece(join, shape.positions(), rows);
   }
 
   private double equalShare(Piece left, Piece right, List<Equality> equalities) {
-    List<Double> shares = new ArrayList<>();
-    for (Equality equality : equalities) {
-      shares.add(
-          CardinalityEstimator.equalShare(
-              estimator.distinct(left.plan(), left.map(equality.left()), left.rows()),
-              estimator.distinct(right.plan(), right.map(equality.right()), right.rows())));
-    }
-    return CardinalityEstimator.together(shares);
+    return estimator.equalShare(
+        new CardinalityEstimator.Keys(
+            left.plan(), Each.map(equalities, it -> left.map(it.left())), left.rows()),
+        new CardinalityEstimator.Keys(
+            right.plan(), Each.map(equalities, it -> right.map(it.right())), right.rows()));
   }
 
   /// Output columns and positions of a join; the plan in it only bears the columns.

@@ -2,7 +2,7 @@ package io.massifdb.planner.join;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.Selectivity;
@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /// The relations of a join and what connects them: for each set of relations that conditions speak
 /// of, the share of the combinations of rows that the conditions leave. Sets are bit masks.
@@ -29,29 +28,31 @@ final class JoinGraph {
   private record Value(int relation, int ordinal, long from) {}
 
   private final List<Piece> pieces;
-  private final CardinalityEstimator estimator;
   private final List<Edge> edges = new ArrayList<>();
   private final List<Value> values = new ArrayList<>();
 
   /// @param conjuncts each over columns of two pieces or more
   JoinGraph(List<Piece> pieces, List<Expression> conjuncts, CardinalityEstimator estimator) {
     this.pieces = pieces;
-    this.estimator = estimator;
-    Map<Long, List<Double>> equalities = new TreeMap<>();
+    Map<Long, List<Call>> equalities = new TreeMap<>();
     for (Expression conjunct : conjuncts) {
       long relations = relations(conjunct);
-      Double equality = equalShare(conjunct);
-      if (equality == null) {
-        edges.add(new Edge(relations, Selectivity.blind(conjunct)));
-      } else {
-        equalities.computeIfAbsent(relations, _ -> new ArrayList<>()).add(equality);
-        List<Expression> sides = ((Call) conjunct).arguments();
+      if (conjunct instanceof Call call && equatesPieces(call)) {
+        equalities.computeIfAbsent(relations, _ -> new ArrayList<>()).add(call);
+        List<Expression> sides = call.arguments();
         noteValue(sides.get(0), sides.get(1));
         noteValue(sides.get(1), sides.get(0));
+      } else {
+        edges.add(new Edge(relations, Selectivity.blind(conjunct)));
       }
     }
-    equalities.forEach((relations, shares) ->
-        edges.add(new Edge(relations, CardinalityEstimator.together(shares))));
+    equalities.forEach((relations, calls) -> {
+      double share =
+          estimator.equalShare(
+              keys(Long.lowestOneBit(relations), calls),
+              keys(Long.highestOneBit(relations), calls));
+      edges.add(new Edge(relations, share));
+    });
   }
 
   private void noteValue(Expression side, Expression value) {
@@ -95,26 +96,21 @@ final class JoinGraph {
     throw new AssertionError("no piece carries column " + column);
   }
 
-  /// Of an equality whose sides are of one piece each; null for other conditions.
-  private @Nullable Double equalShare(Expression conjunct) {
-    if (!(conjunct instanceof Call call)
-        || !call.function().name().equals("=")
-        || call.arguments().size() != 2) {
-      return null;
+  /// Whether it is an equality whose sides are of one piece each.
+  private boolean equatesPieces(Call call) {
+    return call.function().name().equals("=")
+        && call.arguments().size() == 2
+        && Each.all(call.arguments(), side -> Long.bitCount(relations(side)) == 1);
+  }
+
+  /// The sides of the equalities that belong to one relation.
+  private CardinalityEstimator.Keys keys(long relation, List<Call> equalities) {
+    Piece piece = pieces.get(Long.numberOfTrailingZeros(relation));
+    List<Expression> sides = new ArrayList<>();
+    for (Call call : equalities) {
+      sides.add(call.arguments().get(relations(call.arguments().getFirst()) == relation ? 0 : 1));
     }
-    double share = 0;
-    for (Expression side : call.arguments()) {
-      if (Long.bitCount(relations(side)) != 1) {
-        return null;
-      }
-      Piece piece = pieces.get(Long.numberOfTrailingZeros(relations(side)));
-      double distinct =
-          side instanceof Column
-              ? estimator.distinct(piece.plan(), piece.map(side), piece.rows())
-              : piece.rows();
-      share = Math.max(share, distinct);
-    }
-    return CardinalityEstimator.equalShare(share, 1);
+    return new CardinalityEstimator.Keys(piece.plan(), piece.map(sides), piece.rows());
   }
 
   int size() {

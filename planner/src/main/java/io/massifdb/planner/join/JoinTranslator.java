@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
@@ -246,14 +247,15 @@ public final class JoinTranslator {
     RowGoals.Choice choice = goals.choose(whole, first);
     FirstRows order = first.prefix(key -> OrderedJoins.isKeyOf(key, leader));
     if (order.keys().isEmpty() == first.keys().isEmpty() && choice.isOpen()) {
+      FirstRows goal = choice.goalFor(order, leader.rows());
       Piece joined =
           joins.streamed(
               mirrored ? JoinKind.LEFT : narrowed,
-              Objects.requireNonNull(leader.input())
-                  .translate(List.of(), choice.goalFor(order, leader.rows())),
+              Objects.requireNonNull(leader.input()).translate(List.of(), goal),
               mirrored ? left : right,
               open,
-              mayRepeat);
+              mayRepeat,
+              goal.count());
       if (joined != null) {
         choice.offer(result.apply(joined), order.keys().size());
       }
@@ -304,7 +306,10 @@ public final class JoinTranslator {
 
   /// @param first null = all rows, in any order
   public Piece correlate(
-      Correlate correlate, List<Expression> conditions, @Nullable FirstRows first) {
+      Correlate correlate,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
     int leftWidth = correlate.getLeft().getRowType().getFieldCount();
     JoinKind kind =
         switch (correlate.getJoinType()) {
@@ -322,7 +327,8 @@ public final class JoinTranslator {
       (JoinOrder.touchesOnly(condition, 0, leftWidth) ? leftOwn : above).add(condition);
     }
     Piece left = translator.complete(correlate.getLeft(), leftOwn, null);
-    Piece right = translator.complete(correlate.getRight(), List.of(), null);
+    List<Integer> shown = List.copyOf(RelTranslator.withColumns(needed, above).tailSet(leftWidth));
+    Piece right = some(correlate.getRight(), Each.map(shown, column -> column - leftWidth));
     int id = correlate.getCorrelationId().getId();
     Piece whole = RelTranslator.filtered(applied(kind, left, right, id), above);
     if (first == null) {
@@ -343,12 +349,32 @@ public final class JoinTranslator {
     return choice.best();
   }
 
-  private static Piece applied(JoinKind kind, Piece left, Piece right, int id) {
-    List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
-    if (kind.showsRight()) {
-      columns.addAll(right.plan().columns());
+  /// These columns of the node, with the types that it declares.
+  private Piece some(RelNode node, List<Integer> columns) {
+    Piece rows =
+        translator
+            .translate(node, new TreeSet<>(columns), List.of())
+            .exactly(
+                columns,
+                Each.map(columns, node.getRowType().getFieldNames()::get),
+                Each.map(columns, RelTranslator.types(node)::get));
+    int[] positions = new int[node.getRowType().getFieldCount()];
+    Arrays.fill(positions, Piece.ABSENT);
+    for (int place = 0; place < columns.size(); place++) {
+      positions[columns.get(place)] = place;
     }
+    return new Piece(rows.plan(), positions, rows.rows());
+  }
+
+  /// @param left has all its columns, in the order in which the right side refers to them
+  private static Piece applied(JoinKind kind, Piece left, Piece right, int id) {
+    int width = left.width() + (kind.showsRight() ? right.positions().length : 0);
+    Piece shape =
+        kind.showsRight()
+            ? JoinBuilder.shape(kind, left.shifted(0, width), right.shifted(left.width(), width))
+            : left;
+    List<OutputColumn> columns = shape.plan().columns();
     PhysicalPlan plan = new Apply(columns, left.plan(), right.plan(), kind, id, null);
-    return Piece.identity(plan, left.rows() * Math.max(1, right.rows()));
+    return new Piece(plan, shape.positions(), left.rows() * Math.max(1, right.rows()));
   }
 }

@@ -149,7 +149,9 @@ final class OrderedJoins {
     Piece joined = leading;
     while (joined != null && !rest.isEmpty()) {
       Piece next = rest.remove(mostSelective(joined, rest, open));
-      joined = builder.streamed(JoinKind.INNER, joined, next, take(open, joined, next), false);
+      double wanted = choice.goalFor(own, joined.rows()).count();
+      joined =
+          builder.streamed(JoinKind.INNER, joined, next, take(open, joined, next), false, wanted);
     }
     if (joined != null) {
       choice.offer(RelTranslator.filtered(joined, constant), own.keys().size());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class ParameterizedJoins {
   /// One run must be so many times cheaper than reading the whole inner side. Else a wrong estimate
   /// of the outer rows would repeat nearly all the work for each of them.
-  private static final double NARROWING_MIN = 2;
+  private static final double NARROWING_MIN = 8;
 
   /// An inner side that costs no more is not worse than an index lookup, however it is read.
   private static final double SMALL_COST = 2 * PlanCosts.READ;
@@ -71,7 +71,7 @@ final class ParameterizedJoins {
     Piece partners = input.translate(narrowing, first);
     Cost cost = goals.costs().of(partners.plan());
     double run = first != null && first.limit() == null ? cost.startup() : cost.total();
-    if (run > SMALL_COST && run * NARROWING_MIN > wholeCost(inner)) {
+    if (searches(partners.plan()) || (run > SMALL_COST && run * NARROWING_MIN > wholeCost(inner))) {
       return null;
     }
     Piece shape = JoinBuilder.shape(kind, outer, partners);
@@ -79,6 +79,14 @@ final class ParameterizedJoins {
         new PhysicalPlan.Apply(
             shape.plan().columns(), outer.plan(), partners.plan(), kind, id, null);
     return new Piece(plan, shape.positions(), rows);
+  }
+
+  /// Whether the plan scans a whole table until a row passes. That is cheap by estimate, but reads
+  /// all of it for each outer row without a partner.
+  private static boolean searches(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.IndexScan scan
+        ? scan.spans().isAll() && scan.filter() != null && scan.limit() != null
+        : Each.any(plan.children(), ParameterizedJoins::searches);
   }
 
   /// The condition with the outer row's columns as values of correlation `id`.

@@ -3,10 +3,12 @@ package io.massifdb.planner.phase;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.decorrelate.DecorrelateRule;
 import io.massifdb.planner.decorrelate.ExistsToSemiJoinRule;
+import io.massifdb.planner.decorrelate.FilterOuterRowsRule;
 import io.massifdb.planner.decorrelate.GuardedSubQueryRule;
 import io.massifdb.planner.decorrelate.InToJoinRule;
 import io.massifdb.planner.decorrelate.NestedOperandRule;
 import io.massifdb.planner.decorrelate.NotInToAntiJoinRule;
+import io.massifdb.planner.decorrelate.OuterSideSubQueryRule;
 import io.massifdb.planner.decorrelate.ProjectSubQueryRule;
 import io.massifdb.planner.decorrelate.RowMembershipRule;
 import io.massifdb.planner.decorrelate.SimplifyExistsRule;
@@ -40,7 +42,11 @@ public final class Phases {
 
   /// Keeps the sub-queries that may fail or are volatile from the rules that follow.
   private static final Phase GUARDS =
-      new Phase("guards", new SimplifyExistsRule(), new GuardedSubQueryRule());
+      new Phase(
+          "guards",
+          new OuterSideSubQueryRule(),
+          new SimplifyExistsRule(),
+          new GuardedSubQueryRule());
 
   private static final Phase SEMI_JOINS =
       new Phase(
@@ -56,6 +62,8 @@ public final class Phases {
           new ProjectSubQueryRule(),
           new SubQueryRule(SubQueryRemoveRule.Config.FILTER),
           new SubQueryRule(SubQueryRemoveRule.Config.JOIN));
+
+  private static final Phase OUTER_ROWS = new Phase("outer rows", new FilterOuterRowsRule());
 
   private static final Phase SIMPLIFICATION =
       new Phase("simplification", new OuterToAntiJoinRule(), CalciteRules.PROJECT_MERGE);
@@ -77,6 +85,7 @@ public final class Phases {
             GUARDS,
             SEMI_JOINS,
             SUB_QUERIES,
+            OUTER_ROWS,
             decorrelation(_ -> 0),
             SIMPLIFICATION)
         .flatMap(phase -> phase.rules().stream().map(Phase::name))
@@ -100,6 +109,7 @@ public final class Phases {
       tree = SUB_QUERIES.apply(tree, trace);
     }
     if (decorrelates && Each.any(tree.nodes(), Correlate.class::isInstance)) {
+      tree = OUTER_ROWS.apply(tree, trace);
       tree = decorrelation(costs).apply(tree, trace);
     }
     return SIMPLIFICATION.apply(tree, trace).root();

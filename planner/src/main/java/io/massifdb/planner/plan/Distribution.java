@@ -53,7 +53,7 @@ public enum Distribution {
   private static Distribution ofJoin(HashJoin join) {
     if (join.left() instanceof Shuffle && join.right() instanceof Shuffle) {
       // NOT IN must know whether there is a NULL in any partition.
-      return !join.nullAware() && of(join.right()) == PARTITIONS ? of(join.left()) : SINGLE;
+      return !join.ordered() && of(join.right()) == PARTITIONS ? of(join.left()) : SINGLE;
     }
     return BY_LEFT_ROW.contains(join.kind()) && of(join.right()) == BROADCAST
         ? of(join.left())

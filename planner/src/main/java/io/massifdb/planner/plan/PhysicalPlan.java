@@ -65,6 +65,20 @@ public sealed interface PhysicalPlan {
       sources = List.copyOf(sources);
       projections = List.copyOf(projections);
     }
+
+    public IndexScan with(@Nullable Expression newLimit, boolean backward) {
+      return new IndexScan(
+          columns,
+          tableName,
+          index,
+          sources,
+          spans,
+          filter,
+          projections,
+          newLimit,
+          backward,
+          locking);
+    }
   }
 
   /// Gives what a scan of the whole table would, but tests only the rows that inverted indexes
@@ -338,18 +352,6 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// The first row of each run of rows with equal key columns: DISTINCT ON over sorted input.
-  record DistinctOn(PhysicalPlan input, List<Integer> keys) implements Unary {
-    public DistinctOn {
-      keys = List.copyOf(keys);
-    }
-
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
-    }
-  }
-
   /// Window functions of one window. Output: the input's columns, then one for each call. The rows
   /// of a partition come together and in the window's order.
   record Window(
@@ -378,7 +380,8 @@ public sealed interface PhysicalPlan {
   /// @param rightKeys over the right input alone, of the same types
   /// @param nullEqual for each key whether two NULLs match (IS NOT DISTINCT FROM)
   /// @param condition further condition over both; null = none
-  /// @param nullAware for ANTI: `NOT IN`: a NULL on either side means unknown, not "no match"
+  /// @param ordered whether it must keep the order of the left rows; it then stays at the gateway
+  ///   and does not spill, as a nested loop does
   record HashJoin(
       List<OutputColumn> columns,
       PhysicalPlan left,
@@ -388,7 +391,7 @@ public sealed interface PhysicalPlan {
       List<Expression> rightKeys,
       List<Boolean> nullEqual,
       @Nullable Expression condition,
-      boolean nullAware)
+      boolean ordered)
       implements Binary {
     public HashJoin {
       columns = List.copyOf(columns);
@@ -458,6 +461,11 @@ public sealed interface PhysicalPlan {
       columns = List.copyOf(columns);
       keys = List.copyOf(keys);
       places = List.copyOf(places);
+    }
+
+    /// Whether the first entry of a key decides what becomes of an input row.
+    public boolean needsOnePartner() {
+      return !kind.showsRight() && condition == null && entries.locking().equals(Locking.NONE);
     }
   }
 

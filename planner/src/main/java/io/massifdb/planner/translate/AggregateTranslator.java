@@ -15,6 +15,7 @@ import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.cost.GroupSizes;
 import io.massifdb.planner.decorrelate.SingleValue;
 import io.massifdb.planner.distribute.PartialAggregates;
 import io.massifdb.planner.join.JoinOrder;
@@ -34,9 +35,11 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
@@ -44,6 +47,7 @@ import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -83,7 +87,12 @@ public final class AggregateTranslator {
       @Nullable FirstRows first) {
     SortedSet<Integer> needed = RelTranslator.withColumns(asked, conditions);
     if (changesNothing(aggregate)) {
-      return ungrouped(aggregate, asked, conditions, first);
+      return ungrouped(groupColumns(aggregate), asked, conditions, first);
+    }
+    if (hasOneDistinctRow(aggregate, conditions)) {
+      FirstRows one = new FirstRows(List.of(), new Expression.Constant(1L, SqlType.INT8), null);
+      Piece row = ungrouped(groupColumns(aggregate), asked, conditions, one);
+      return first == null ? row : first.of(row);
     }
     RelNode outerRows =
         needed.tailSet(aggregate.getGroupCount()).isEmpty() ? outerRows(aggregate) : null;
@@ -125,29 +134,64 @@ public final class AggregateTranslator {
 
   /// A DISTINCT or GROUP BY without aggregates over rows that differ already.
   private static boolean changesNothing(Aggregate aggregate) {
-    return aggregate.getAggCallList().isEmpty()
-        && aggregate.getGroupCount() > 0
-        && aggregate.getGroupSets().size() == 1
+    return isDistinct(aggregate)
         && Boolean.TRUE.equals(
             aggregate
                 .getCluster()
                 .getMetadataQuery()
                 .areColumnsUnique(aggregate.getInput(), aggregate.getGroupSet()))
-        && !Volatility.isVolatile(aggregate.getInput())
-        && !Trees.locks(aggregate.getInput());
+        && mayReadLess(aggregate);
+  }
+
+  /// A DISTINCT whose columns are all constant or fixed by the conditions. Its first row is its
+  /// only one, as when EXISTS has become a join that runs for each outer row.
+  private static boolean hasOneDistinctRow(Aggregate aggregate, List<Expression> conditions) {
+    if (!isDistinct(aggregate) || Each.any(conditions, ExpressionTree::isVolatile)) {
+      return false;
+    }
+    List<SqlType> types = RelTranslator.types(aggregate);
+    for (int key = 0; key < aggregate.getGroupCount(); key++) {
+      boolean constant = isLiteral(aggregate.getInput(), aggregate.getGroupSet().nth(key));
+      if (!constant && !FixedValues.isFixed(new Column(key, types.get(key)), conditions)) {
+        return false;
+      }
+    }
+    // A join can take long to find its first row, and would be planned as if it did not.
+    return mayReadLess(aggregate) && !Trees.anyNode(aggregate.getInput(), BiRel.class::isInstance);
+  }
+
+  private static boolean isLiteral(RelNode node, int column) {
+    return switch (node) {
+      case Project project when project.getProjects().get(column) instanceof RexInputRef source ->
+          isLiteral(project.getInput(), source.getIndex());
+      case Project project -> RexUtil.isLiteral(project.getProjects().get(column), true);
+      case Filter filter -> isLiteral(filter.getInput(), column);
+      default -> false;
+    };
+  }
+
+  private static boolean isDistinct(Aggregate aggregate) {
+    return aggregate.getAggCallList().isEmpty()
+        && aggregate.getGroupCount() > 0
+        && aggregate.getGroupSets().size() == 1;
+  }
+
+  private static boolean mayReadLess(Aggregate aggregate) {
+    return !Volatility.isVolatile(aggregate.getInput()) && !Trees.locks(aggregate.getInput());
+  }
+
+  private static RelNode groupColumns(Aggregate aggregate) {
+    RelNode input = aggregate.getInput();
+    return Trees.project(
+        input,
+        Each.map(aggregate.getGroupSet().asList(), it -> RexInputRef.of(it, input.getRowType())));
   }
 
   private Piece ungrouped(
-      Aggregate aggregate,
+      RelNode columns,
       SortedSet<Integer> needed,
       List<Expression> conditions,
       @Nullable FirstRows first) {
-    RelNode input = aggregate.getInput();
-    RelNode columns =
-        Trees.project(
-            input,
-            Each.map(
-                aggregate.getGroupSet().asList(), it -> RexInputRef.of(it, input.getRowType())));
     return first == null
         ? translator.translate(columns, needed, conditions)
         : translator.first(columns, needed, conditions, first);
@@ -263,11 +307,27 @@ public final class AggregateTranslator {
       }
       plan = new Compute(all, plan, null, outputs);
     }
+    Piece all = new Piece(plan, positions, estimator.rows(plan));
+    List<Expression> having = Each.filter(conditions, it -> !isOfGroups(aggregate, it));
+    GroupSizes sizes = new GroupSizes(input.rows() / all.rows(), it -> countsRows(aggregate, it));
+    double rows = all.rows();
+    for (Expression condition : having) {
+      rows *= sizes.share(condition);
+    }
     return new Grouped(
-        RelTranslator.filtered(
-            new Piece(plan, positions, estimator.rows(plan)),
-            Each.filter(conditions, it -> !isOfGroups(aggregate, it))),
+        new Piece(RelTranslator.filtered(all, having).plan(), positions, Math.max(1, rows)),
         input.rows());
+  }
+
+  private static boolean countsRows(Aggregate aggregate, int column) {
+    if (column < aggregate.getGroupCount()) {
+      return false;
+    }
+    org.apache.calcite.rel.core.AggregateCall call =
+        aggregate.getAggCallList().get(column - aggregate.getGroupCount());
+    return call.getAggregation().getName().equalsIgnoreCase("count")
+        && call.getArgList().isEmpty()
+        && !call.hasFilter();
   }
 
   /// Many groups that come in order need not be held in memory together.

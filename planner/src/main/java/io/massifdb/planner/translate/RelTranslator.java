@@ -212,7 +212,7 @@ public final class RelTranslator {
       case Once once -> filtered(shared(once.cteId(), "sub-query", once.rows()), conditions);
       case ConflictRow row -> filtered(row.piece(), conditions);
       case SetOp operation -> new SetOperations(this, operation).translate(needed, conditions);
-      case Correlate correlate -> joins.correlate(correlate, conditions, null);
+      case Correlate correlate -> joins.correlate(correlate, needed, conditions, null);
       case TableFunctionScan scan -> filtered(leaves.function(scan, rex), conditions);
       case Collect collect -> filtered(collect(collect), conditions);
       case RepeatUnion repeat -> filtered(recursion(repeat), conditions);
@@ -244,7 +244,7 @@ public final class RelTranslator {
       case Project project -> project(project, needed, conditions, first);
       case TableScan scan when Leaves.isStored(scan) -> table(scan, needed, conditions, first);
       case Join join -> joins.join(join, wide, conditions, first);
-      case Correlate correlate -> joins.correlate(correlate, conditions, first);
+      case Correlate correlate -> joins.correlate(correlate, wide, conditions, first);
       case Aggregate aggregate -> aggregates().translate(aggregate, wide, conditions, first);
       case Union union when union.all ->
           new SetOperations(this, union).first(wide, conditions, first);
@@ -359,7 +359,13 @@ public final class RelTranslator {
       List<Expression> conditions,
       @Nullable FirstRows first) {
     if (WindowTranslator.isNeeded(project.getProjects())) {
-      return new WindowProjects(this, estimator, project, conditions).translate(first);
+      return new WindowProjects(
+              this,
+              estimator,
+              project,
+              first == null ? asked : withColumns(asked, first.values()),
+              conditions)
+          .translate(first);
     }
     // A volatile result is computed whether or not anybody reads it.
     SortedSet<Integer> needed = new TreeSet<>(asked);

@@ -61,7 +61,7 @@ public final class RowGoals {
       this.best = first.of(whole);
       Cost cost = costs.of(best.plan());
       this.ofWhole = first.limit() == null ? cost.until(share(whole)) : cost.total();
-      this.costMax = ofWhole / GAIN_MIN;
+      this.costMax = ofWhole / GAIN_MIN + PlanCosts.pagePremium(whole.plan(), ofWhole);
     }
 
     private double share(Piece all) {

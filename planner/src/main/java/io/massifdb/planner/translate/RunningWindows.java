@@ -2,9 +2,7 @@ package io.massifdb.planner.translate;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.access.FirstRows;
-import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -47,31 +45,13 @@ record RunningWindows(List<FirstRows.Key> order, boolean needsPeers) {
                 call.getWindow().orderKeys.equals(window.orderKeys)
                     && Each.all(
                         call.getWindow().partitionKeys,
-                        key -> isFixed(translation.apply(key), conditions))
+                        key -> FixedValues.isFixed(translation.apply(key), conditions))
                     && (isByRow(call) || isByPeers(call)));
     return running
         ? new RunningWindows(
             WindowTranslator.orderKeys(window, translation),
             !Each.all(calls, RunningWindows::isByRow))
         : null;
-  }
-
-  private static boolean isFixed(Expression key, List<Expression> conditions) {
-    return Each.any(
-        conditions,
-        condition ->
-            condition instanceof Expression.Call call
-                && call.function().name().equals("=")
-                && Each.any(
-                    List.of(call.arguments(), call.arguments().reversed()),
-                    sides ->
-                        sides.getFirst().equals(key)
-                            && !ExpressionTree.hasColumns(sides.getLast())
-                            && equalsOneValue(key.type(), sides.getLast().type())));
-  }
-
-  private static boolean equalsOneValue(SqlType key, SqlType value) {
-    return key.sameKind(value) || (key.kind().isInteger() && value.kind().isInteger());
   }
 
   static String name(RexOver call) {

@@ -54,18 +54,7 @@ public final class SortPlans {
         && input instanceof IndexScan scan
         && scan.limit() == null
         && (offset == null || ExpressionTree.areConstants(List.of(limit, offset)))) {
-      IndexScan some =
-          new IndexScan(
-              scan.columns(),
-              scan.tableName(),
-              scan.index(),
-              scan.sources(),
-              scan.spans(),
-              scan.filter(),
-              scan.projections(),
-              FirstRows.withSkipped(limit, offset),
-              scan.reverse(),
-              scan.locking());
+      IndexScan some = scan.with(FirstRows.withSkipped(limit, offset), scan.reverse());
       return offset == null ? some : new Limit(some, limit, offset);
     }
     return new Limit(input, limit, offset);
@@ -83,19 +72,7 @@ public final class SortPlans {
       return null;
     }
     boolean reverse = order.backward();
-    return keys.isEmpty() || reverse == scan.reverse()
-        ? scan
-        : new IndexScan(
-            scan.columns(),
-            scan.tableName(),
-            scan.index(),
-            scan.sources(),
-            scan.spans(),
-            scan.filter(),
-            scan.projections(),
-            null,
-            reverse,
-            scan.locking());
+    return keys.isEmpty() || reverse == scan.reverse() ? scan : scan.with(null, reverse);
   }
 
   /// The column of the table that an output column shows; -1 when it is computed.

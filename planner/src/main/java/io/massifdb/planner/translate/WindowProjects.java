@@ -39,6 +39,9 @@ final class WindowProjects {
   private final List<SqlType> types;
   private final SortedSet<Integer> inputNeeded;
 
+  /// All results but the columns of the input that nobody reads.
+  private final SortedSet<Integer> carried;
+
   /// The input columns by which every window is partitioned, by the result that shows them.
   private final Map<Integer, Integer> partitionColumns;
 
@@ -49,13 +52,22 @@ final class WindowProjects {
       RelTranslator translator,
       CardinalityEstimator estimator,
       Project project,
+      SortedSet<Integer> needed,
       List<Expression> conditions) {
     this.translator = translator;
     this.estimator = estimator;
     this.project = project;
     this.types = RelTranslator.types(project.getInput());
+    this.carried = RelTranslator.withColumns(needed, conditions);
+    for (int column = 0; column < project.getProjects().size(); column++) {
+      if (!(project.getProjects().get(column) instanceof RexInputRef)) {
+        carried.add(column);
+      }
+    }
     this.inputNeeded =
-        new TreeSet<>(RelOptUtil.InputFinder.bits(project.getProjects(), null).asList());
+        new TreeSet<>(
+            RelOptUtil.InputFinder.bits(Each.map(carried, project.getProjects()::get), null)
+                .asList());
     this.partitionColumns = WindowTranslator.partitionColumns(project.getProjects());
     for (Expression condition : conditions) {
       if (partitionColumns.keySet().containsAll(ExpressionTree.columns(condition))
@@ -191,9 +203,7 @@ final class WindowProjects {
     }
     Piece results =
         RelTranslator.filtered(
-            RelTranslator.computed(
-                project, new TreeSet<>(RelTranslator.all(project)), projections, extended),
-            kept);
+            RelTranslator.computed(project, carried, projections, extended), kept);
     Expression bound = boundOn("row_number");
     if (bound == null || !(extended.plan() instanceof PhysicalPlan.Window window)) {
       return results;

@@ -57,7 +57,6 @@ public record PlainReads(long form, List<Index> indexes) {
             PhysicalPlan.Sort _,
             PhysicalPlan.TopN _,
             PhysicalPlan.Limit _,
-            PhysicalPlan.DistinctOn _,
             PhysicalPlan.Window _,
             PhysicalPlan.HashJoin _,
             PhysicalPlan.MergeJoin _,

@@ -9,7 +9,6 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.KeyTable;
 import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.expression.vector.Vector;
-import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +30,6 @@ final class HashJoinOperator extends PairingOperator {
   private int[] firstRow = new int[0];
   private int[] nextRow = new int[0];
   private int[] candidates = new int[0];
-  private boolean[] leftNull = new boolean[0];
-  private boolean rightEmpty;
-  private boolean rightHasNull;
   private boolean rightIsUnique;
   private long reservedBytes;
 
@@ -63,11 +59,9 @@ final class HashJoinOperator extends PairingOperator {
     RowKeys table =
         RowKeys.of(plan.rightKeys().stream().map(Expression::type).toList(), context.memory());
     keys = table;
-    rightEmpty = rows.size() == 0;
-    rightHasNull = false;
     rightIsUnique = true;
     dense = null;
-    if (rightEmpty) {
+    if (rows.size() == 0) {
       return;
     }
     Vector[] values = rightKeys.evaluate(rows.batch(), context.evaluation());
@@ -84,7 +78,6 @@ final class HashJoinOperator extends PairingOperator {
     // Backwards, so that a chain lists its rows in their order.
     for (int row = rows.size() - 1; row >= 0; row--) {
       if (!canMatch(values, row)) {
-        rightHasNull = true;
         continue;
       }
       int id = range == null ? table.add(values, row) : range.number(values[0], row);
@@ -107,7 +100,6 @@ final class HashJoinOperator extends PairingOperator {
   @Override
   void prepareLeft(Batch batch) {
     candidates = new int[batch.size()];
-    leftNull = new boolean[batch.size()];
     RowKeys table = keys;
     if (table == null) {
       throw new AssertionError("not open");
@@ -116,9 +108,8 @@ final class HashJoinOperator extends PairingOperator {
     DenseKeys range = dense;
     for (int i = 0; i < candidates.length; i++) {
       int row = batch.row(i);
-      leftNull[i] = !canMatch(values, row);
       candidates[i] =
-          leftNull[i]
+          !canMatch(values, row)
               ? KeyTable.ABSENT
               : range == null ? table.find(values, row) : range.number(values[0], row);
     }
@@ -131,14 +122,6 @@ final class HashJoinOperator extends PairingOperator {
   @Override
   int nextCandidate(int leftIndex, int last) {
     return last < 0 ? candidates[leftIndex] : rightIsUnique ? END : nextRow[last];
-  }
-
-  @Override
-  boolean antiKeeps(int leftIndex) {
-    if (!plan.nullAware() || plan.kind() != JoinKind.ANTI || rightEmpty) {
-      return true;
-    }
-    return !rightHasNull && !leftNull[leftIndex];
   }
 
   @Override

@@ -12,15 +12,16 @@ import io.massifdb.execution.operator.scan.ScanRestriction;
 import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanOutput;
 import io.massifdb.expression.program.ScanProgram;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.KeyFilter;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
@@ -46,6 +47,8 @@ public final class LookupJoinOperator implements Operator {
 
   /// Entries that a group should find at most: they are held in memory.
   private static final int ENTRIES_MAX = 16_384;
+
+  private static final int PAGE_PARTNERS_MIN = 8;
 
   private final IndexLayout index;
   private final PhysicalPlan.IndexScan entries;
@@ -153,7 +156,7 @@ public final class LookupJoinOperator implements Operator {
         }
         continue;
       }
-      RowStore found = find(rows);
+      RowStore found = find(rows, wanted);
       if (found == null) {
         halves.addFirst(rows.part(rows.size() / 2, rows.size()));
         halves.addFirst(rows.part(0, rows.size() / 2));
@@ -200,48 +203,79 @@ public final class LookupJoinOperator implements Operator {
   }
 
   /// Null when the rows have too many partners.
-  private @Nullable RowStore find(Batch rows) {
-
-    List<SqlType> types = entries.types();
-    RowStore found = new RowStore(types, context.memory());
-    if (fetcher != null && rows.size() <= RowFetcher.ROWS_MAX) {
-      return fetched(fetcher, rows, found);
-    }
-    List<KeySpan> spans = spans(rows);
-    if (spans.isEmpty()) {
-      return found;
-    }
-    try (DataAccess.Chunks chunks =
-        context.data().scan(new KeySpans(spans), false, program(), 0, entries.locking())) {
-      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
-        context.evaluation().checkCancelled();
-        byte[] output = chunk.output();
-        if (output != null && chunk.rows() > 0) {
-          ScanOutput.batches(output, types).forEach(found::append);
+  private @Nullable RowStore find(Batch rows, int wanted) {
+    RowStore found = new RowStore(entries.types(), context.memory());
+    try {
+      if (fetcher != null && rows.size() <= RowFetcher.ROWS_MAX) {
+        Batch fetched = fetcher.entries(rows);
+        if (fetched.size() > 0) {
+          found.append(fetched);
         }
-        if (rows.size() > 1 && found.heldBytes() > context.memory().operatorBytes()) {
-          found.close();
-          return null;
-        }
+        return found;
       }
-      Reads.lookup(context.data().usage(), plan, spans.size(), chunks.visited());
-      return found;
+      List<KeySpan> spans = spans(rows);
+      List<KeySpan> unread = stopsAtFirstPartner(wanted) ? readFirstEntries(spans, found) : spans;
+      if (unread.isEmpty() || readAllEntries(unread, rows.size() > 1, found)) {
+        return found;
+      }
+      found.close();
+      return null;
     } catch (RuntimeException | Error failure) {
       found.close();
       throw failure;
     }
   }
 
-  private static RowStore fetched(RowFetcher fetcher, Batch rows, RowStore found) {
-    try {
-      Batch entries = fetcher.entries(rows);
-      if (entries.size() > 0) {
-        found.append(entries);
+  /// One scan over all keys is faster than a read for each, unless the keys have many entries. For
+  /// a page the time hardly counts, while each entry that is read can conflict with a writer.
+  private boolean stopsAtFirstPartner(int wanted) {
+    return plan.needsOnePartner()
+        && plan.partners() >= (wanted == ALL ? JoinCosts.SEEK : PAGE_PARTNERS_MIN);
+  }
+
+  /// Reads one entry of each span in one round. Returns the spans that this has not settled.
+  private List<KeySpan> readFirstEntries(List<KeySpan> spans, RowStore found) {
+    List<DataAccess.@Nullable Page> pages =
+        context
+            .data()
+            .firstPages(
+                Each.map(
+                    spans, it -> new DataAccess.PageRead(KeySpans.of(it), false, program(), 1)));
+    List<KeySpan> unread = new ArrayList<>();
+    long visited = 0;
+    for (int i = 0; i < spans.size(); i++) {
+      DataAccess.Page page = pages.get(i);
+      if (page == null || (page.chunk().rows() == 0 && page.rest() != null)) {
+        unread.add(spans.get(i));
+      } else {
+        append(page.chunk(), found);
       }
-      return found;
-    } catch (RuntimeException | Error failure) {
-      found.close();
-      throw failure;
+      visited += page == null ? 0 : page.visited();
+    }
+    Reads.lookup(context.data().usage(), plan, spans.size() - unread.size(), visited);
+    return unread;
+  }
+
+  /// False when it gives up because the entries take more memory than an operator may hold.
+  private boolean readAllEntries(List<KeySpan> spans, boolean mayGiveUp, RowStore found) {
+    try (DataAccess.Chunks chunks =
+        context.data().scan(new KeySpans(spans), false, program(), 0, entries.locking())) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        context.evaluation().checkCancelled();
+        append(chunk, found);
+        if (mayGiveUp && found.heldBytes() > context.memory().operatorBytes()) {
+          return false;
+        }
+      }
+      Reads.lookup(context.data().usage(), plan, spans.size(), chunks.visited());
+      return true;
+    }
+  }
+
+  private void append(DataAccess.Chunk chunk, RowStore found) {
+    byte[] output = chunk.output();
+    if (output != null && chunk.rows() > 0) {
+      ScanOutput.batches(output, entries.types()).forEach(found::append);
     }
   }
 

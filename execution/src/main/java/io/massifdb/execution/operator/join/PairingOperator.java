@@ -75,11 +75,6 @@ abstract class PairingOperator implements Operator {
   /// The next right row to try for a living left row, after `last` (-1 at first); -1 = no more.
   abstract int nextCandidate(int leftIndex, int last);
 
-  /// Whether an unmatched left row is delivered by ANTI; NOT IN knows better.
-  boolean antiKeeps(int leftIndex) {
-    return true;
-  }
-
   @Override
   public void open() {
     openWith(RowStore.drain(rightInput, rightTypes, context));
@@ -235,17 +230,26 @@ abstract class PairingOperator implements Operator {
   /// A right row below 0 stands for NULLs.
   private Batch gathered(Batch batch, RowStore rows, int[] lefts, int[] rights, int count) {
     Vector[] columns = new Vector[pairTypes.size()];
+    int[] leftRows = new int[count];
+    boolean pads = false;
+    for (int i = 0; i < count; i++) {
+      leftRows[i] = batch.row(lefts[i]);
+      pads |= rights[i] < 0;
+    }
     for (int c = 0; c < columns.length; c++) {
       boolean fromLeft = c < leftTypes.size();
       Vector source = fromLeft ? batch.column(c) : rows.columns()[c - leftTypes.size()];
       Vector copy = Vector.create(pairTypes.get(c), count);
-      copy.resize(count);
-      for (int i = 0; i < count; i++) {
-        int row = fromLeft ? batch.row(lefts[i]) : rights[i];
-        if (row < 0) {
-          copy.setNull(i);
-        } else {
-          copy.copyFrom(source, row, i);
+      if (fromLeft || !pads) {
+        copy.appendFrom(source, fromLeft ? leftRows : rights, 0, count);
+      } else {
+        copy.resize(count);
+        for (int i = 0; i < count; i++) {
+          if (rights[i] < 0) {
+            copy.setNull(i);
+          } else {
+            copy.copyFrom(source, rights[i], i);
+          }
         }
       }
       columns[c] = copy;
@@ -260,9 +264,7 @@ abstract class PairingOperator implements Operator {
         int[] selection = new int[batch.size()];
         int count = 0;
         for (int i = 0; i < batch.size(); i++) {
-          boolean keep =
-              kind == JoinKind.SEMI ? leftMatched.get(i) : !leftMatched.get(i) && antiKeeps(i);
-          if (keep) {
+          if (leftMatched.get(i) == (kind == JoinKind.SEMI)) {
             selection[count++] = batch.row(i);
           }
         }

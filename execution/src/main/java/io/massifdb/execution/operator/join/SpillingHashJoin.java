@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// partitions on disk by the hash of their keys, and each pair of partitions is joined by a join of
 /// its own, which may spread its rows again. (A grace hash join.)
 ///
-/// NOT IN must know of every right row before it can deliver the first left one; its right rows
-/// have to fit.
+/// That gives up the order of the left rows, so the right rows of an ordered join have to fit.
 public final class SpillingHashJoin implements Operator {
   /// The rows of one partition on both sides.
   private record Pair(@Nullable SpillFile left, @Nullable SpillFile right) {
@@ -66,12 +65,9 @@ public final class SpillingHashJoin implements Operator {
 
   @Override
   public void restrict(int column, KeyFilter keys) {
-    // NOT IN looks at all rows of its right side.
-    if (!plan.nullAware()) {
-      new JoinRestriction(
-              plan.kind(), plan.left().columns().size(), plan.leftKeys(), plan.rightKeys())
-          .restrict(column, keys, left, right);
-    }
+    new JoinRestriction(
+            plan.kind(), plan.left().columns().size(), plan.leftKeys(), plan.rightKeys())
+        .restrict(column, keys, left, right);
   }
 
   @Override
@@ -112,7 +108,7 @@ public final class SpillingHashJoin implements Operator {
 
   /// Reads the right input, into memory or, when it is too large, all of it to disk.
   private @Nullable SpillPartitions collectRight(RowStore rows) {
-    boolean maySpill = !plan.nullAware() && level <= SpillPartitions.LEVELS_MAX;
+    boolean maySpill = !plan.ordered() && level <= SpillPartitions.LEVELS_MAX;
     SpillPartitions overflow = null;
     KeyHashes hashes = new KeyHashes(plan.rightKeys(), context);
     try (right) {
