@@ -39,3 +39,11 @@ ROLLBACK;
 SELECT 1 / (at - 7) FROM issue ORDER BY 1 LIMIT 0;
 WITH gone AS (DELETE FROM module WHERE name = 'm0' RETURNING project) SELECT * FROM gone ORDER BY 1 LIMIT 0;
 SELECT count(*) FROM module;
+-- NOT IN over several columns, with NULLs on either side
+CREATE TABLE pair (a int, b int);
+INSERT INTO pair VALUES (1, 1), (1, 2), (2, NULL), (NULL, 3), (3, 3), (4, 4), (NULL, NULL);
+SELECT a, b, (a, b) IN (SELECT * FROM pair WHERE a = 1), (a, b) IN (SELECT * FROM pair WHERE a = 2), (a, b) IN (SELECT * FROM pair WHERE b = 3), (a, b) IN (SELECT * FROM pair WHERE a > 9) FROM pair ORDER BY 1, 2;
+SELECT a, b FROM pair WHERE (a, b) NOT IN (SELECT * FROM pair WHERE a < 3) ORDER BY 1, 2;
+SELECT a, b FROM pair o WHERE (a, b) NOT IN (SELECT * FROM pair WHERE a < o.b) ORDER BY 1, 2;
+SELECT a, b FROM pair WHERE (a + 1, 4) NOT IN (SELECT max(a), b FROM pair WHERE b IN (SELECT id FROM project) GROUP BY b) ORDER BY 1, 2;
+DELETE FROM pair WHERE (a, b) NOT IN (SELECT a, a FROM pair WHERE a IS NOT NULL) RETURNING *;

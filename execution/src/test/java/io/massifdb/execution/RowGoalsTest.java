@@ -131,6 +131,7 @@ class RowGoalsTest {
           30;  SELECT m.id, l.id FROM m, LATERAL (SELECT * FROM p WHERE author = m.id ORDER BY day DESC LIMIT 1) l WHERE m.id BETWEEN 2899 AND 2901 AND l.day < 0
           10;  SELECT id FROM m WHERE id BETWEEN 2899 AND 2901 AND (name = 'n1' OR EXISTS (SELECT FROM p WHERE p.author = m.id)) ORDER BY id
           40;  SELECT id FROM m WHERE id <= 702 AND EXISTS (SELECT FROM p WHERE p.day = m.id) ORDER BY id DESC LIMIT 5
+          31000; SELECT id FROM m WHERE id < 300 AND (id, id * 7 % 1500) NOT IN (SELECT author, day FROM p WHERE score < 5) ORDER BY id
           0;   SELECT score, count(*) FROM p GROUP BY score ORDER BY 2 LIMIT 0
           0;   SELECT score, rank() OVER (ORDER BY score) FROM p JOIN m ON m.id = p.score LIMIT 0
           """)

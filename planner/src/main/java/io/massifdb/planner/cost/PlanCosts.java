@@ -1,6 +1,8 @@
 package io.massifdb.planner.cost;
 
+import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
@@ -65,8 +67,15 @@ public final class PlanCosts {
 
   private static boolean scansWholeTable(PhysicalPlan plan) {
     return plan instanceof IndexScan scan
-        ? scan.spans().isAll() && scan.limit() == null
+        ? scan.spans().isAll() && scan.limit() == null && !readsOuterRow(scan)
         : Each.any(plan.children(), PlanCosts::scansWholeTable);
+  }
+
+  /// Such a scan runs for many outer rows. It conflicts only once, while a plan that searches for
+  /// its first rows would lose for each outer row that has none.
+  private static boolean readsOuterRow(IndexScan scan) {
+    return scan.filter() != null
+        && ExpressionTree.any(scan.filter(), Expression.Correlation.class::isInstance);
   }
 
   private Cost compute(PhysicalPlan plan) {

@@ -1,6 +1,12 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.Gate;
+import io.massifdb.planner.algebra.Once;
 import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.algebra.Volatility;
+import io.massifdb.planner.translate.RelTypes;
 import io.massifdb.planner.rule.RewriteRule;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -114,14 +120,20 @@ public final class RowMembershipRule extends RewriteRule<SingleRel> {
       if (query.getKind() != SqlKind.IN || query.operands.size() < 2 || !mayBeUnknown(query)) {
         return query;
       }
-      RexNode equal = equality(query);
-      RexNode unknown = builder.makeCall(SqlStdOperatorTable.IS_NULL, equal);
+      List<RexNode> outer = outerValues(query);
+      List<RexNode> equalities = new ArrayList<>();
+      for (int i = 0; i < outer.size(); i++) {
+        equalities.add(
+            builder.makeCall(
+                SqlStdOperatorTable.EQUALS, outer.get(i), builder.makeInputRef(query.rel, i)));
+      }
+      RexNode equal = builder.makeCall(SqlStdOperatorTable.AND, equalities);
       RexNode unclear =
           builder.makeCall(
               query.getType(),
               SqlStdOperatorTable.CASE,
               List.of(
-                  RexSubQuery.exists(LogicalFilter.create(query.rel, unknown)),
+                  isUnknownForSomeRow(query.rel, outer, equal),
                   builder.makeNullLiteral(query.getType()),
                   builder.makeLiteral(false)));
       return builder.makeCall(
@@ -130,14 +142,45 @@ public final class RowMembershipRule extends RewriteRule<SingleRel> {
           List.of(unclear, RexSubQuery.exists(LogicalFilter.create(query.rel, equal))));
     }
 
+    /// No hash table answers this, so it runs for each outer row. But a comparison is unknown only
+    /// if one side has a NULL: the inner rows that have one are found once, and only an outer row
+    /// that has one looks at all of them.
+    private RexNode isUnknownForSomeRow(RelNode rows, List<RexNode> outer, RexNode equal) {
+      RexNode unknown = builder.makeCall(SqlStdOperatorTable.IS_NULL, equal);
+      List<RexNode> inner = Trees.columns(rows);
+      if (!Trees.isClosed(rows)
+          || Volatility.isVolatile(rows)
+          || Trees.locks(rows)
+          || Each.any(inner, Questions::isRecord)
+          || Each.any(outer, Questions::isRecord)) {
+        return RexSubQuery.exists(LogicalFilter.create(rows, unknown));
+      }
+      RelNode incomplete = new Once(LogicalFilter.create(rows, hasNull(inner)));
+      return builder.makeCall(
+          SqlStdOperatorTable.OR,
+          RexSubQuery.exists(LogicalFilter.create(incomplete, unknown)),
+          RexSubQuery.exists(new Gate(LogicalFilter.create(rows, unknown), hasNull(outer))));
+    }
+
+    /// IS NULL of a record looks at its fields.
+    private static boolean isRecord(RexNode value) {
+      return RelTypes.toSqlType(value.getType()).kind() == TypeKind.RECORD;
+    }
+
+    private RexNode hasNull(List<RexNode> values) {
+      return builder.makeCall(
+          SqlStdOperatorTable.OR,
+          Each.map(values, value -> builder.makeCall(SqlStdOperatorTable.IS_NULL, value)));
+    }
+
     private static boolean mayBeUnknown(RexSubQuery query) {
       return query.operands.stream().anyMatch(it -> it.getType().isNullable())
           || query.rel.getRowType().getFieldList().stream()
               .anyMatch(it -> it.getType().isNullable());
     }
 
-    /// Of the outer row, which is read by a variable, with a row of the query.
-    private RexNode equality(RexSubQuery query) {
+    /// The operands as the query reads them, by a variable for the outer row.
+    private List<RexNode> outerValues(RexSubQuery query) {
       RexNode outerRow = builder.makeCorrel(input.getRowType(), variable(query.rel));
       RexShuttle outer =
           new RexShuttle() {
@@ -146,15 +189,7 @@ public final class RowMembershipRule extends RewriteRule<SingleRel> {
               return builder.makeFieldAccess(outerRow, column.getIndex());
             }
           };
-      List<RexNode> equalities = new ArrayList<>();
-      for (int i = 0; i < query.operands.size(); i++) {
-        equalities.add(
-            builder.makeCall(
-                SqlStdOperatorTable.EQUALS,
-                query.operands.get(i).accept(outer),
-                builder.makeInputRef(query.rel, i)));
-      }
-      return builder.makeCall(SqlStdOperatorTable.AND, equalities);
+      return outer.apply(query.operands);
     }
 
     /// A query reads the row around it by one variable only: the one that it has, or a new one.

@@ -240,6 +240,7 @@ public final class RelTranslator {
               && volatileOf(conditions).isEmpty() ->
           exchanged(first(sort.getInput(), needed, conditions, first.orderedBy(keys(sort))));
       case SecurityBarrier barrier -> Barriers.translate(barrier, needed, conditions, first, this);
+      case Gate gate -> first.of(translate(gate, wide, conditions));
       case Filter filter -> first(filter.getInput(), needed, with(filter, conditions), first);
       case Project project -> project(project, needed, conditions, first);
       case TableScan scan when Leaves.isStored(scan) -> table(scan, needed, conditions, first);

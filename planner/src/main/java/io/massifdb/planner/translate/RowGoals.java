@@ -88,7 +88,8 @@ public final class RowGoals {
       boolean gambles =
           cost.startup() > Math.max(ofWhole * STARTUP_SHARE_MAX, 8 * PlanCosts.READ)
               && cost.total() > ofWhole * GAIN_MIN;
-      if (!gambles && cost.until(share(ordered)) < costMax) {
+      // A plan that does most of the work before its first row earns no premium.
+      if (!gambles && cost.startup() < ofWhole / GAIN_MIN && cost.until(share(ordered)) < costMax) {
         costMax = cost.until(share(ordered));
         best = first.of(ordered, presorted);
       }
@@ -97,7 +98,7 @@ public final class RowGoals {
     /// @param candidates rows in any order, among which are the first ones
     public void offerCandidates(Piece candidates) {
       Piece picked = first.of(candidates);
-      if (costs.total(picked.plan()) < costMax) {
+      if (costs.total(picked.plan()) < Math.min(costMax, ofWhole / GAIN_MIN)) {
         costMax = costs.total(picked.plan());
         best = picked;
       }
