@@ -47,3 +47,25 @@ SELECT a, b FROM pair WHERE (a, b) NOT IN (SELECT * FROM pair WHERE a < 3) ORDER
 SELECT a, b FROM pair o WHERE (a, b) NOT IN (SELECT * FROM pair WHERE a < o.b) ORDER BY 1, 2;
 SELECT a, b FROM pair WHERE (a + 1, 4) NOT IN (SELECT max(a), b FROM pair WHERE b IN (SELECT id FROM project) GROUP BY b) ORDER BY 1, 2;
 DELETE FROM pair WHERE (a, b) NOT IN (SELECT a, a FROM pair WHERE a IS NOT NULL) RETURNING *;
+-- A guard holds for the operand of IN, and a partner for a sub-query in ON.
+CREATE TABLE a (id int PRIMARY KEY, kind text, v text);
+CREATE TABLE b (id int PRIMARY KEY, a int);
+INSERT INTO a VALUES (1, 'text', 'x'), (2, 'number', '5');
+INSERT INTO b VALUES (5, 2), (6, 9), (7, 9);
+SELECT id FROM a WHERE kind <> 'number' OR v::int IN (SELECT id FROM b) ORDER BY 1;
+SELECT id FROM a WHERE kind = 'text' OR v::int NOT IN (SELECT id FROM b) ORDER BY 1;
+SELECT id FROM a WHERE kind = 'text' OR 10 / (id - 1) > ALL (SELECT id FROM b) ORDER BY 1;
+SELECT id FROM a WHERE kind = 'number' AND v::int IN (SELECT id FROM b) ORDER BY 1;
+SELECT id FROM a WHERE CASE WHEN kind = 'number' THEN v::int IN (SELECT id FROM b) ELSE true END ORDER BY 1;
+SELECT id, CASE WHEN kind = 'number' THEN v::int IN (SELECT id FROM b) END, kind = 'number' AND (v::int, id) IN (SELECT * FROM b) FROM a ORDER BY 1;
+SELECT id, v::int IN (SELECT id FROM b) FROM a ORDER BY 1;
+SELECT a.id, b.id FROM a LEFT JOIN b ON a.kind = 'number' AND EXISTS (SELECT FROM b x WHERE x.id = a.v::int) ORDER BY 1, 2;
+SELECT a.id, b.id FROM a LEFT JOIN b ON a.kind = 'number' AND a.v::int IN (SELECT id FROM b) ORDER BY 1, 2;
+SELECT a.id, b.id FROM a LEFT JOIN b ON b.a = a.id AND a.id = 2 AND (SELECT id FROM b WHERE b.a = a.id + 8) > 0 ORDER BY 1;
+SELECT a.id, b.id FROM a LEFT JOIN b ON b.a = a.id AND EXISTS (SELECT FROM b x WHERE x.id = a.v::int) ORDER BY 1;
+SELECT a.id, b.id FROM a LEFT JOIN b ON b.a = a.id AND (SELECT id FROM b WHERE b.a = a.id + 7) > 0 ORDER BY 1;
+SELECT id, (SELECT id FROM b WHERE a.kind = 'number' AND id = a.v::int) FROM a ORDER BY 1;
+SELECT a.id, l.id FROM a LEFT JOIN LATERAL (SELECT id FROM b WHERE a.kind = 'number' AND id = a.v::int LIMIT 1) l ON true ORDER BY 1;
+SELECT id FROM a WHERE EXISTS (SELECT FROM b WHERE a.kind = 'number' AND id = a.v::int) ORDER BY 1;
+INSERT INTO a VALUES (9, 'text', 'y');
+SELECT a.id, b.id FROM a LEFT JOIN b ON b.a = a.id AND b.id = 5 AND (SELECT x.id FROM b x WHERE x.a = a.id) > 0 ORDER BY 1;

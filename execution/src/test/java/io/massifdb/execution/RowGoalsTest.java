@@ -61,6 +61,7 @@ class RowGoalsTest {
           Presorted Key: day DESC; SELECT day, id, sum(score) OVER (PARTITION BY day ORDER BY id) FROM p ORDER BY day DESC, id
           Presorted Key: day; SELECT DISTINCT ON (day) day, id FROM p ORDER BY day, score, id
           With Ties; SELECT day, count(*) OVER (ORDER BY day), rank() OVER (ORDER BY day) FROM p ORDER BY day
+          With Ties; SELECT id, dense_rank() OVER (ORDER BY day), sum(score) OVER (ORDER BY day) FROM p ORDER BY day, id DESC
           Window; SELECT id, row_number() OVER (ORDER BY id), lead(score) OVER (ORDER BY id) FROM p ORDER BY id
           Window; SELECT id, lag(score) OVER w, sum(score) OVER (w ROWS 2 PRECEDING) FROM p WINDOW w AS (ORDER BY id DESC) ORDER BY id DESC
           Merge Append; SELECT day FROM p UNION ALL SELECT id FROM m UNION ALL SELECT author FROM p ORDER BY 1 DESC
@@ -132,6 +133,7 @@ class RowGoalsTest {
           10;  SELECT id FROM m WHERE id BETWEEN 2899 AND 2901 AND (name = 'n1' OR EXISTS (SELECT FROM p WHERE p.author = m.id)) ORDER BY id
           40;  SELECT id FROM m WHERE id <= 702 AND EXISTS (SELECT FROM p WHERE p.day = m.id) ORDER BY id DESC LIMIT 5
           31000; SELECT id FROM m WHERE id < 300 AND (id, id * 7 % 1500) NOT IN (SELECT author, day FROM p WHERE score < 5) ORDER BY id
+          2;   SELECT m.id, l.id FROM m LEFT JOIN LATERAL (SELECT id FROM p WHERE author = m.id AND m.name = 'x' ORDER BY day LIMIT 1) l ON true WHERE m.id = 2900
           0;   SELECT score, count(*) FROM p GROUP BY score ORDER BY 2 LIMIT 0
           0;   SELECT score, rank() OVER (ORDER BY score) FROM p JOIN m ON m.id = p.score LIMIT 0
           """)

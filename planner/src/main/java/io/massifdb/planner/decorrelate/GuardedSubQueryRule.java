@@ -9,6 +9,7 @@ import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.rule.RewriteRule;
 import io.massifdb.sqlfrontend.algebra.LetCalls;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +67,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
           case LogicalFilter filter -> {
             List<RexNode> conjuncts = conjuncts(filter);
             boolean others = hasPlainConjunct(conjuncts);
-            yield Each.any(conjuncts, it -> needsCare(it, others && isTestedLast(it)));
+            yield Each.any(conjuncts, it -> needsCare(it, others && isTestedLast(it, filter)));
           }
           default -> false;
         };
@@ -83,16 +84,26 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
   /// The conditions of WHERE without sub-queries are tested first, and guard the others. That needs
   /// no help for a correlated sub-query, which sees only the rows that passed. It does not hold for
   /// what can be the condition of a join.
-  private static boolean isTestedLast(RexNode conjunct) {
+  private static boolean isTestedLast(RexNode conjunct, RelNode filter) {
     boolean joins =
         conjunct.isA(SqlKind.EQUALS)
             && Each.any(((RexCall) conjunct).operands, it -> RexUtil.isReferenceOrAccess(it, true));
     return !joins
         && !Trees.anyPart(
-            conjunct,
-            it ->
-                it instanceof RexSubQuery query
-                    && !(query.isA(SqlKind.SCALAR_QUERY) && Trees.isClosed(query.rel)));
+            conjunct, it -> it instanceof RexSubQuery query && !wouldRunFirst(query, filter));
+  }
+
+  /// A sub-query that does not read the filter's row has one value for all rows. It may read a row
+  /// further out, as one in the ON of a left join reads the left row. The operand of IN would be
+  /// computed early too, as the key of a join.
+  private static boolean wouldRunFirst(RexSubQuery query, RelNode filter) {
+    if (Each.any(query.operands, Failures::needsGuard)) {
+      return true;
+    }
+    return Trees.isClosed(query.rel)
+        ? query.isA(SqlKind.SCALAR_QUERY)
+        : query.operands.isEmpty()
+            && Collections.disjoint(Trees.variables(query.rel), filter.getVariablesSet());
   }
 
   private static boolean needsCare(RexNode expression, boolean guarded) {
@@ -100,7 +111,9 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
       return false;
     }
     if (call instanceof RexSubQuery query
-        && (Volatility.isVolatile(query.operands) || isObservable(query, guarded))) {
+        && (Volatility.isVolatile(query.operands)
+            || (guarded && Each.any(query.operands, Failures::needsGuard))
+            || isObservable(query, guarded))) {
       return true;
     }
     for (int i = 0; i < call.operands.size(); i++) {
@@ -141,7 +154,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     Guard reached = new Guard(null, lowering.builder.makeLiteral(true));
     conjuncts.replaceAll(it -> {
       boolean waits =
-          (others && isTestedLast(it) && !SubQueryEffects.precedesRows(it))
+          (others && isTestedLast(it, node) && !SubQueryEffects.precedesRows(it))
               || SubQueryEffects.waitsForRow(
                   it, node.getInput(), () -> Lowering.mayReadTwice(lowering.rows));
       return lowering.lower(it, waits ? reached : null);
@@ -321,8 +334,11 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
             ? perRow(query, query.rel, it -> new Gate(new Once(it), gate))
             : perRow(query, new Once(query.rel), it -> new Gate(it, gate));
       }
-      // Where only a second row is to be feared, the guard can be a condition of a join.
-      return Failures.mayFail(query.rel) || Volatility.isVolatile(query.rel)
+      // Where only a second row is to be feared, the guard can be a condition of a join. But a join
+      // that has no condition on these rows would run the query before the first of them.
+      return Failures.mayFail(query.rel)
+              || Volatility.isVolatile(query.rel)
+              || Collections.disjoint(Trees.variables(query.rel), variables)
           ? perRow(query, query.rel, it -> new Gate(it, gate))
           : perRow(query, LogicalFilter.create(query.rel, gate), it -> it);
     }

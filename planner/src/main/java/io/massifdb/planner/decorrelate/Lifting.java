@@ -74,7 +74,15 @@ final class Lifting {
       return null;
     }
     List<RexNode> lifted = new ArrayList<>(input.conditions());
-    return new Uncorrelated(split(input.node(), filter.getCondition(), lifted), lifted);
+    RelNode rows = split(input.node(), filter.getCondition(), lifted);
+    return isGuardedByOuterRow(lifted) ? null : new Uncorrelated(rows, lifted);
+  }
+
+  /// A condition on the outer row alone is tested before the others, which may rely on it. A join
+  /// would compute its keys first.
+  private static boolean isGuardedByOuterRow(List<RexNode> conditions) {
+    return conditions.stream().anyMatch(Failures::needsGuard)
+        && conditions.stream().anyMatch(it -> !Trees.anyPart(it, RexInputRef.class::isInstance));
   }
 
   /// The relation with the conditions that stay.

@@ -136,15 +136,18 @@ public final class RelTranslator {
     return scan;
   }
 
-  /// An Apply starts its right side only for a left row, of which there is one or none here.
   private Piece gate(Gate gate) {
     Piece input = complete(gate.getInput(), List.of(), null);
-    List<Expression> conditions = conjuncts(gate.getCondition(), List.of());
+    return gated(gate, input, conjuncts(gate.getCondition(), List.of()));
+  }
+
+  /// An Apply starts its right side only for a left row, of which there is one or none here.
+  private static Piece gated(RelNode node, Piece input, List<Expression> conditions) {
     if (conditions.isEmpty()) {
       return input;
     }
     Piece row = Piece.identity(new PhysicalPlan.Values(List.of(), List.of(List.of())), 1);
-    int unread = gate.getCluster().createCorrel().getId();
+    int unread = node.getCluster().createCorrel().getId();
     PhysicalPlan plan =
         new PhysicalPlan.Apply(
             input.plan().columns(),
@@ -153,7 +156,7 @@ public final class RelTranslator {
             JoinKind.INNER,
             unread,
             null);
-    return Piece.identity(plan, input.rows());
+    return new Piece(plan, input.positions(), input.rows());
   }
 
   public static List<SqlType> types(RelNode node) {
@@ -266,8 +269,18 @@ public final class RelTranslator {
       SortedSet<Integer> needed,
       List<Expression> conditions,
       @Nullable FirstRows first) {
-    Piece rows = leaves.table(scan, needed, conditions, first);
-    return rows != null ? rows : lockedLate(scan, needed, conditions, first);
+    List<Expression> ofOuterRow = Each.filter(conditions, RelTranslator::readsOuterRowAlone);
+    List<Expression> own =
+        ofOuterRow.isEmpty() ? conditions : Each.filter(conditions, it -> !ofOuterRow.contains(it));
+    Piece rows = leaves.table(scan, needed, own, first);
+    return gated(scan, rows != null ? rows : lockedLate(scan, needed, own, first), ofOuterRow);
+  }
+
+  /// Such a condition is tested once, before the table is read.
+  private static boolean readsOuterRowAlone(Expression condition) {
+    return !ExpressionTree.hasColumns(condition)
+        && ExpressionTree.any(condition, Expression.Correlation.class::isInstance)
+        && !ExpressionTree.isVolatile(condition);
   }
 
   /// The node's rows, of which only those are locked that pass the conditions and are asked for.

@@ -132,8 +132,12 @@ final class WindowProjects {
       return null;
     }
     List<FirstRows.Key> wanted = first.map(this::overInput).keys();
-    return wanted.size() <= order.size() && wanted.equals(order.subList(0, wanted.size()))
-        ? firstInput(first.fromStart().orderedBy(order), running.needsPeers())
+    // Further keys choose among the rows that tie in the windows' order, so all of those are
+    // needed.
+    int common = Math.min(wanted.size(), order.size());
+    return wanted.subList(0, common).equals(order.subList(0, common))
+        ? firstInput(
+            first.fromStart().orderedBy(order), running.needsPeers() || wanted.size() > common)
         : null;
   }
 
