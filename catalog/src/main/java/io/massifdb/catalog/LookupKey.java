@@ -47,7 +47,7 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     ANY_NAME,
     /// In a schema: the relations whose names begin with an underscore, by their [#stem].
     UNDERSCORED,
-    /// Of a table, including one whose detach is pending.
+    /// The partitions of a table, including one whose detach is pending.
     PARTITION,
     /// Of a table.
     OWNED_SEQUENCE,

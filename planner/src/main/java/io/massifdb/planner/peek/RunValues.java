@@ -22,7 +22,7 @@ public final class RunValues {
   /// Knows constants only, as a generic plan does.
   public static final RunValues NONE = new RunValues(null);
 
-  /// Of the functions that need the session, these are cheap and have no effect.
+  /// These functions need the session, but are cheap and have no effect.
   private static final Set<String> SESSION_READERS =
       Set.of(
           "current_setting",

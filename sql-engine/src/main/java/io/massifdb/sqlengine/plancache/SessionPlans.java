@@ -247,7 +247,7 @@ public final class SessionPlans {
     return !transaction.schema().hasOwnSchemaChanges() && variables.equals(Variables.NONE);
   }
 
-  /** Of a prepared statement, whose result must be what it was when it was prepared. */
+  /** Plans a prepared statement, whose result columns must be those of its preparation. */
   public PlannedStatement of(PreparedStatement statement, ParsedStatement parsed) {
     PlannedStatement plan = locked(() -> generic(parsed, key(parsed.sql(), statement.given())));
     statement.requireSameResult(plan.columns());

@@ -10,7 +10,7 @@ import java.util.Map;
  * Thread-safe after the planning.
  */
 public final class UsedStatistics implements Statistics {
-  /** Of a plan that no statistics would change. */
+  /** For a plan that no statistics would change. */
   static final UsedStatistics NONE = new UsedStatistics(Statistics.UNKNOWN);
 
   private final Statistics source;

@@ -95,6 +95,11 @@ final class OrmFrom {
             ? Tree.node("", "SELECT " + right, from, " WHERE " + values.selective(inner))
             : Tree.node("", "SELECT " + right, from, orderedPage(inner, right, relation));
     boolean cheap = few || !relation.table().isEmpty();
+    if (choices.percent(4)) {
+      String pairs =
+          "(%s, %s.kind) NOT IN (SELECT %s, %s.kind".formatted(left, outer, right, inner);
+      return Tree.node("", pairs, from, " WHERE " + values.selective(inner), ")");
+    }
     return switch (choices.below(cheap ? 11 : 8)) {
       case 0, 1, 2 -> Tree.node("", "EXISTS (SELECT 1", correlated, ")");
       case 3 -> Tree.node("", "NOT EXISTS (SELECT 1", correlated, ")");
@@ -174,7 +179,10 @@ final class OrmFrom {
     boolean owned = toKey && relation.unique() && !keepsInner;
     sources.add(
         new Source(inner, relation.table(), relation.unique(), owned ? outer.alias() : null));
-    Tree more = sometimesFilter(choices.percent(80) ? inner : outer.alias());
+    Tree more =
+        !keepsInner && choices.percent(10)
+            ? Tree.option(" AND ", test(choices.any(inner, outer.alias()), false, 0))
+            : sometimesFilter(choices.percent(80) ? inner : outer.alias());
     return Tree.node("", kind, relation.sql(), " " + inner + " ON " + on, more);
   }
 
@@ -188,7 +196,7 @@ final class OrmFrom {
             " FROM ",
             relation.sql(),
             " " + inner + " WHERE " + link(outer.alias(), inner, few),
-            sometimesFilter(inner));
+            sometimesFilter(choices.percent(80) ? inner : outer.alias()));
     Source source;
     Tree query;
     if (choices.percent(30)) {

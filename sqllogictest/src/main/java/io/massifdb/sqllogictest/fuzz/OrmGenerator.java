@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Generates one case of `fuzz --orm`: a query of the kinds that ORMs write, on an [OrmSchema].
 ///
@@ -97,10 +98,13 @@ final class OrmGenerator {
         && choices.percent(50)) {
       groupBy = source.column("id");
     } else if (choices.percent(4)) {
-      // The totals tie with the groups of NULLs, so the count must be a sort key too.
+      // GROUPING tells the totals from the groups of NULLs. It stands before each key, because
+      // PostgreSQL 15 drops a sort key that WHERE fixes, although the totals have NULL there.
+      List<String> order =
+          keys.stream().flatMap(key -> Stream.of("GROUPING(" + key + ")", key)).toList();
       List<String> all = distinct(keys, List.of("count(*)"));
       return select(
-          "", some(all), block.clauses(), " GROUP BY ROLLUP (" + groupBy + ")", orderedPage(all));
+          "", some(all), block.clauses(), " GROUP BY ROLLUP (" + groupBy + ")", orderedPage(order));
     }
     Tree having =
         choices.percent(20)

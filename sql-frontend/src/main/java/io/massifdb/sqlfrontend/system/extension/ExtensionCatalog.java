@@ -157,7 +157,7 @@ public final class ExtensionCatalog {
     return owner(requireNonNull(FunctionCatalog.operator(oid)));
   }
 
-  /// Of these rows about built-in objects, those that the database has, each in its schema.
+  /// Keeps the rows about built-in objects that the database has, and gives each its schema.
   ///
   /// @param rows with the object's oid in their first column
   /// @param schemaColumn the position of the schema's oid
