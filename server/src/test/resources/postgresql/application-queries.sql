@@ -69,3 +69,7 @@ SELECT a.id, l.id FROM a LEFT JOIN LATERAL (SELECT id FROM b WHERE a.kind = 'num
 SELECT id FROM a WHERE EXISTS (SELECT FROM b WHERE a.kind = 'number' AND id = a.v::int) ORDER BY 1;
 INSERT INTO a VALUES (9, 'text', 'y');
 SELECT a.id, b.id FROM a LEFT JOIN b ON b.a = a.id AND b.id = 5 AND (SELECT x.id FROM b x WHERE x.a = a.id) > 0 ORDER BY 1;
+-- GROUPING tells apart two keys that show one column.
+SELECT x, y, GROUPING(x), GROUPING(y), GROUPING(y, x), sum(y) FROM (SELECT a AS x, a AS y FROM b) s GROUP BY ROLLUP (x, y) ORDER BY 5, 1;
+SELECT GROUPING(x, y, z), count(*) FROM (SELECT a AS x, a AS y, a AS z FROM b GROUP BY a) s GROUP BY CUBE (x, y, z) ORDER BY 1;
+SELECT l.id, r.id, GROUPING(l.id, r.id) FROM b l JOIN b r ON r.id = l.id WHERE l.id = 5 GROUP BY CUBE (l.id, r.id) ORDER BY 3;

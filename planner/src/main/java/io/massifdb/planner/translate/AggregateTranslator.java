@@ -29,8 +29,10 @@ import io.massifdb.planner.plan.SortKey;
 import io.massifdb.sqlfrontend.algebra.AggregateOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -261,6 +263,12 @@ public final class AggregateTranslator {
     List<Integer> groupColumns = new ArrayList<>();
     for (int key : keys) {
       positions[key] = groupColumns.size();
+      // GROUPING tells keys apart by their columns, and two columns of a view may show the same
+      // one.
+      if (aggregate.getGroupSets().size() > 1
+          && groupColumns.contains(build.column(groups.get(key)))) {
+        build.copy(groups.get(key));
+      }
       groupColumns.add(build.column(groups.get(key)));
     }
     List<AggregateCall> calls = new ArrayList<>();
@@ -405,6 +413,7 @@ public final class AggregateTranslator {
   private static final class Build {
     private final Piece piece;
     private final List<Expression> projections = new ArrayList<>();
+    private final Map<Integer, Integer> copies = new HashMap<>();
     private boolean extended;
 
     Build(Piece piece) {
@@ -415,15 +424,22 @@ public final class AggregateTranslator {
     }
 
     int column(int logical) {
-      return piece.position(logical);
+      return copies.getOrDefault(logical, piece.position(logical));
+    }
+
+    /// Gives a logical column a place that it shares with no other.
+    void copy(int logical) {
+      projections.add(new Column(piece.position(logical), type(logical)));
+      copies.put(logical, projections.size() - 1);
+      extended = true;
     }
 
     SqlType type(int logical) {
-      return piece.plan().columns().get(column(logical)).type();
+      return piece.plan().columns().get(piece.position(logical)).type();
     }
 
     int argument(int logical, SqlType wanted) {
-      Expression column = new Column(column(logical), type(logical));
+      Expression column = new Column(piece.position(logical), type(logical));
       Expression converted = RexTranslator.castTo(column, wanted);
       if (converted.equals(column)) {
         return column(logical);
