@@ -73,3 +73,5 @@ SELECT a.id, b.id FROM a LEFT JOIN b ON b.a = a.id AND b.id = 5 AND (SELECT x.id
 SELECT x, y, GROUPING(x), GROUPING(y), GROUPING(y, x), sum(y) FROM (SELECT a AS x, a AS y FROM b) s GROUP BY ROLLUP (x, y) ORDER BY 5, 1;
 SELECT GROUPING(x, y, z), count(*) FROM (SELECT a AS x, a AS y, a AS z FROM b GROUP BY a) s GROUP BY CUBE (x, y, z) ORDER BY 1;
 SELECT l.id, r.id, GROUPING(l.id, r.id) FROM b l JOIN b r ON r.id = l.id WHERE l.id = 5 GROUP BY CUBE (l.id, r.id) ORDER BY 3;
+SELECT a.id, b.id FROM a LEFT JOIN (SELECT DISTINCT ON (a) * FROM b ORDER BY a, id) b ON b.a = a.id AND b.id = 5 AND EXISTS (SELECT FROM b x WHERE x.id = a.v::int) ORDER BY 1;
+SELECT a.id, b.id FROM a LEFT JOIN b ON b.a = a.id AND b.id IN (SELECT at FROM issue WHERE id > 400) AND a.id + 1 NOT IN (SELECT id FROM b) ORDER BY 1, 2;

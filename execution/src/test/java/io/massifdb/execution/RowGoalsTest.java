@@ -134,6 +134,8 @@ class RowGoalsTest {
           40;  SELECT id FROM m WHERE id <= 702 AND EXISTS (SELECT FROM p WHERE p.day = m.id) ORDER BY id DESC LIMIT 5
           31000; SELECT id FROM m WHERE id < 300 AND (id, id * 7 % 1500) NOT IN (SELECT author, day FROM p WHERE score < 5) ORDER BY id
           2;   SELECT m.id, l.id FROM m LEFT JOIN LATERAL (SELECT id FROM p WHERE author = m.id AND m.name = 'x' ORDER BY day LIMIT 1) l ON true WHERE m.id = 2900
+          22000; SELECT count(p.id) FROM m LEFT JOIN (SELECT * FROM p ORDER BY score, id LIMIT 200) p ON p.id = m.id AND EXISTS (SELECT FROM m n WHERE n.id = m.id + 1)
+          37000; SELECT count(p.id) FROM m LEFT JOIN p ON p.score = m.id AND EXISTS (SELECT FROM m n WHERE n.id = m.id + 1)
           0;   SELECT score, count(*) FROM p GROUP BY score ORDER BY 2 LIMIT 0
           0;   SELECT score, rank() OVER (ORDER BY score) FROM p JOIN m ON m.id = p.score LIMIT 0
           """)
