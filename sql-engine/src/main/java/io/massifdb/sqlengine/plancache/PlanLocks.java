@@ -9,11 +9,14 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Pruning;
 import io.massifdb.sqlfrontend.bind.Access;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +46,8 @@ public final class PlanLocks {
     this.leaves = leaves;
     this.source = source;
     this.tables = tables;
-    this.withPartitionLists = Stream.concat(tables.stream(), lists.stream()).toList();
+    this.withPartitionLists =
+        lists.isEmpty() ? tables : Stream.concat(tables.stream(), lists.stream()).toList();
   }
 
   /// @param lookedUp the tables that the planner asked for, which may be more than the plan uses
@@ -52,19 +56,21 @@ public final class PlanLocks {
     Map<Long, LockMode> modes = new LinkedHashMap<>();
     Set<Long> reached = new HashSet<>();
     Set<Long> named = new HashSet<>();
-    BiConsumer<Long, LockMode> add =
-        (id, mode) ->
-            catalog.table(id).stream()
-                .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
-                .filter(it -> it.id() == id || it.isPartitioned() || reached.contains(it.id()))
-                .forEach(it -> modes.merge(it.id(), mode, LockMode::with));
+    List<PhysicalPlan.Mutation> writes = plan.isReadOnly() ? List.of() : writes(plan);
     if (lookedUp.size() > 1) {
-      scanned(plan).forEach(reached::add);
-      if (!plan.isReadOnly() && writes(plan).anyMatch(PlanLocks::inserts)) {
+      addScanned(plan, reached::add);
+      if (Each.any(writes, PlanLocks::inserts)) {
         reached.addAll(lookedUp);
       }
     }
-    List<PhysicalPlan.Mutation> writes = plan.isReadOnly() ? List.of() : writes(plan).toList();
+    BiConsumer<Long, LockMode> add =
+        (id, mode) -> {
+          for (TableDescriptor table : subtree(catalog, id)) {
+            if (table.id() == id || table.isPartitioned() || reached.contains(table.id())) {
+              modes.merge(table.id(), mode, LockMode::with);
+            }
+          }
+        };
     for (Access access : accesses) {
       if (!writes.isEmpty()
           && access instanceof Access.OnRelation on
@@ -73,34 +79,34 @@ public final class PlanLocks {
         add.accept(on.relationId(), LockMode.ROW_EXCLUSIVE);
       }
     }
-    writes.forEach(it -> add.accept(it.table().tableId(), LockMode.ROW_EXCLUSIVE));
-    writes.forEach(it -> named.add(it.table().tableId()));
-    // FOR UPDATE takes the privilege to update.
-    accesses.stream()
-        .filter(Access.OnRelation.class::isInstance)
-        .map(Access.OnRelation.class::cast)
-        .map(it ->
-            Map.entry(
-                it.relationId(),
-                it.privilege().equals("select") ? LockMode.ACCESS_SHARE : LockMode.ROW_SHARE))
-        .distinct()
-        .forEach(it -> {
-          add.accept(it.getKey(), it.getValue());
-          named.add(it.getKey());
-        });
+    for (PhysicalPlan.Mutation write : writes) {
+      add.accept(write.table().tableId(), LockMode.ROW_EXCLUSIVE);
+      named.add(write.table().tableId());
+    }
+    Set<Long> read = new HashSet<>();
+    for (Access access : accesses) {
+      if (access instanceof Access.OnRelation on) {
+        // FOR UPDATE takes the privilege to update.
+        if (!on.privilege().equals("select")) {
+          add.accept(on.relationId(), LockMode.ROW_SHARE);
+        } else if (read.add(on.relationId())) {
+          add.accept(on.relationId(), LockMode.ACCESS_SHARE);
+        }
+        named.add(on.relationId());
+      }
+    }
     List<LockRequest> tables = requests(modes);
     // The parents of foreign keys are locked only by the first check.
     reached.addAll(lookedUp);
-    writes.stream()
-        .flatMap(it -> parents(it, catalog))
-        .distinct()
-        .filter(lookedUp::contains)
-        .forEach(id -> add.accept(id, LockMode.ROW_SHARE));
+    for (long parent : parents(writes, catalog)) {
+      if (lookedUp.contains(parent)) {
+        add.accept(parent, LockMode.ROW_SHARE);
+      }
+    }
     List<LockRequest> lists =
-        modes.keySet().stream()
-            .filter(id -> catalog.table(id).orElseThrow().isPartitioned())
-            .map(id -> LockName.partitions(id).in(LockMode.ACCESS_SHARE))
-            .toList();
+        Each.map(
+            Each.filter(modes.keySet(), id -> catalog.table(id).orElseThrow().isPartitioned()),
+            id -> LockName.partitions(id).in(LockMode.ACCESS_SHARE));
     return new PlanLocks(
         requests(modes),
         lists,
@@ -109,10 +115,14 @@ public final class PlanLocks {
         tables);
   }
 
+  /// Empty for a relation that is no table or view.
+  private static List<TableDescriptor> subtree(CatalogSnapshot catalog, long id) {
+    TableDescriptor table = catalog.table(id).orElse(null);
+    return table == null ? List.of() : PartitionTree.subtree(catalog, table);
+  }
+
   private static List<LockRequest> requests(Map<Long, LockMode> modes) {
-    return modes.entrySet().stream()
-        .map(it -> LockName.object(it.getKey()).in(it.getValue()))
-        .toList();
+    return Each.map(modes.entrySet(), it -> LockName.object(it.getKey()).in(it.getValue()));
   }
 
   /// Those that are taken before the statement runs.
@@ -188,27 +198,40 @@ public final class PlanLocks {
   }
 
   static Stream<PhysicalPlan.PartitionedWrite> routedWrites(PhysicalPlan plan) {
-    return writes(plan)
+    return writes(plan).stream()
         .filter(PhysicalPlan.PartitionedWrite.class::isInstance)
         .map(PhysicalPlan.PartitionedWrite.class::cast);
   }
 
-  private static Stream<PhysicalPlan.Mutation> writes(PhysicalPlan plan) {
-    Stream<PhysicalPlan.Mutation> below = plan.children().stream().flatMap(PlanLocks::writes);
-    return plan instanceof PhysicalPlan.Mutation mutation
-        ? Stream.concat(Stream.of(mutation), below)
-        : below;
+  private static List<PhysicalPlan.Mutation> writes(PhysicalPlan plan) {
+    List<PhysicalPlan.Mutation> found = new ArrayList<>();
+    addWrites(plan, found);
+    return found;
   }
 
-  /// The tables in which the write may look for the keys that its rows refer to.
-  private static Stream<Long> parents(PhysicalPlan.Mutation write, CatalogSnapshot catalog) {
-    if (write instanceof PhysicalPlan.Delete
-        || (write instanceof PhysicalPlan.Update update && update.references().isEmpty())) {
-      return Stream.empty();
+  private static void addWrites(PhysicalPlan plan, List<PhysicalPlan.Mutation> found) {
+    if (plan instanceof PhysicalPlan.Mutation mutation) {
+      found.add(mutation);
     }
-    return catalog.table(write.table().tableId()).stream()
-        .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
-        .flatMap(it -> PartitionTree.foreignKeys(catalog, it).stream())
-        .map(ForeignKey::referencedTableId);
+    for (PhysicalPlan child : plan.children()) {
+      addWrites(child, found);
+    }
+  }
+
+  /// The tables in which the writes may look for the keys that their rows refer to.
+  private static Set<Long> parents(List<PhysicalPlan.Mutation> writes, CatalogSnapshot catalog) {
+    Set<Long> parents = new LinkedHashSet<>();
+    for (PhysicalPlan.Mutation write : writes) {
+      if (write instanceof PhysicalPlan.Delete
+          || (write instanceof PhysicalPlan.Update update && update.references().isEmpty())) {
+        continue;
+      }
+      for (TableDescriptor table : subtree(catalog, write.table().tableId())) {
+        for (ForeignKey key : PartitionTree.foreignKeys(catalog, table)) {
+          parents.add(key.referencedTableId());
+        }
+      }
+    }
+    return parents;
   }
 }
