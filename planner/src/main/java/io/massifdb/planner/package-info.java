@@ -18,9 +18,10 @@
 /// | phase | does |
 /// |---|---|
 /// | evaluation order | computes volatile results and correlated sub-queries after ORDER BY and LIMIT, and the arguments of aggregates behind their FILTER |
-/// | guards | drops the results of EXISTS; runs sub-queries that may fail or are volatile only where PostgreSQL does |
+/// | guards | moves sub-queries of ON to the left side of their join; drops the results of EXISTS; runs sub-queries that may fail or are volatile only where PostgreSQL does |
 /// | semi joins | makes joins of IN, NOT IN and EXISTS in WHERE |
 /// | sub-queries | makes joins or correlations of all others, by Calcite's `SubQueryRemoveRule` |
+/// | outer rows | moves conditions on the outer rows below a correlation with a limit |
 /// | decorrelation | makes joins of correlations, those with a limit if that is cheaper; the rest runs for each outer row |
 /// | simplification | makes anti joins of outer joins, merges projections |
 ///
