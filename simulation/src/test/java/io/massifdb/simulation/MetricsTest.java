@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.server.node.Node;
 import io.massifdb.simulation.workload.Connection.Call;
-import io.massifdb.sqlengine.metrics.MetricValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

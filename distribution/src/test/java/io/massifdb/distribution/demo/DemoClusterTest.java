@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.massifdb.cluster.metrics.MetricValues;
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.memory.ProcessMemory;
-import io.massifdb.sqlengine.metrics.MetricValues;
-import io.massifdb.sqlengine.metrics.Metrics;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

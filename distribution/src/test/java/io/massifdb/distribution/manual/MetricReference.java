@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.metrics.MetricValues;
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.metrics.JobMetrics;
-import io.massifdb.sqlengine.metrics.MetricValues;
-import io.massifdb.sqlengine.metrics.Metrics;
 import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.embedded.FreePorts;
-import io.massifdb.sqlengine.metrics.MetricValues;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

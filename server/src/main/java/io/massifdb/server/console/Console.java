@@ -1,5 +1,6 @@
 package io.massifdb.server.console;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -9,7 +10,6 @@ import io.massifdb.server.login.Logins;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.sqlengine.audit.AuditLog;
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.session.Version;
 import io.netty.handler.ssl.SslContext;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.massifdb.server.diagnostics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.log.ProcessLog;
 import io.massifdb.server.node.Node;
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.session.Version;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

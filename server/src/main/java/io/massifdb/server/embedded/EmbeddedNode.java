@@ -2,6 +2,7 @@ package io.massifdb.server.embedded;
 
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Transport;
@@ -23,7 +24,6 @@ import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.sqlengine.audit.AuditLog;
-import io.massifdb.sqlengine.metrics.Metrics;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.massifdb.server.embedded;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.CatalogDependencies;
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;
 import io.massifdb.server.seam.DeepStackScheduler;
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlfrontend.bind.Variables;

@@ -1,9 +1,9 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.Load;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 
 /** The state of a node's admission control. */
 public record AdmissionMetrics(Admission admission) implements MetricSource {

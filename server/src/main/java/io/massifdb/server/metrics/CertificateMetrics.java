@@ -1,8 +1,8 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.server.security.Credentials;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
-import io.massifdb.sqlengine.metrics.Metrics;
-import io.massifdb.sqlengine.metrics.Scrape;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineStatistics;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 
 /** RocksDB's state; a node that keeps its data in memory has none of these. */
 public record EngineMetrics(Engine engine) implements MetricSource {

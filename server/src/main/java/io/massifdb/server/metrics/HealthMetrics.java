@@ -2,11 +2,11 @@ package io.massifdb.server.metrics;
 
 import io.massifdb.cluster.health.HealthMonitor;
 import io.massifdb.cluster.health.Liveness;
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.Store;
 import io.massifdb.server.placement.CatalogPlacements;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 
 /** What the last health check found, of the node and of its ranges. */
 public record HealthMetrics(

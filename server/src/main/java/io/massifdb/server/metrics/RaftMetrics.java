@@ -1,12 +1,12 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.loop.RaftActivity;
 import io.massifdb.rangestore.loop.RaftActivity.Event;
 import io.massifdb.rangestore.loop.RaftStatus;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Metrics;
-import io.massifdb.sqlengine.metrics.Scrape;
 import java.util.Map;
 
 /** The Raft groups of a store and their snapshots. */

@@ -1,10 +1,10 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.loop.RaftActivity.Event;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 import java.util.List;
 
 /** The replicas of a store, summed: a series for each range would grow with the data. */

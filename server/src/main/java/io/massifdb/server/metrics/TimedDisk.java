@@ -1,9 +1,9 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.rangestore.Store;
-import io.massifdb.sqlengine.metrics.Metrics;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.massifdb.server.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.massifdb.cluster.metrics.MetricValues;
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.sqlengine.backend.NodeQuestions;
-import io.massifdb.sqlengine.metrics.MetricValues;
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlfrontend.system.NodeMetrics;
 import java.util.ArrayList;
 import java.util.List;

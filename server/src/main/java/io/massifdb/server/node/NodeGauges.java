@@ -1,8 +1,8 @@
 package io.massifdb.server.node;
 
-import io.massifdb.sqlengine.metrics.JvmSource;
-import io.massifdb.sqlengine.metrics.Metrics;
-import io.massifdb.sqlengine.metrics.Scrape;
+import io.massifdb.cluster.metrics.JvmSource;
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.sqlengine.session.Version;
 import java.util.function.DoubleSupplier;
 

@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.AdmittingClock;
 import io.massifdb.kvapi.admission.AdmittingScheduler;
@@ -13,7 +14,6 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.server.metrics.CountingTransport;
 import io.massifdb.server.metrics.TimedDisk;
-import io.massifdb.sqlengine.metrics.Metrics;
 
 /** All by which a node touches the world. */
 public record NodeSeams(

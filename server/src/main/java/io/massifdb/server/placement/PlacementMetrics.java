@@ -1,13 +1,13 @@
 package io.massifdb.server.placement;
 
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.cluster.placement.Conformance;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.Store;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -2,6 +2,8 @@ package io.massifdb.server.repair;
 
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.metrics.MetricSource;
+import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
@@ -10,8 +12,6 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.rangestore.check.Checksum;
 import io.massifdb.rangestore.check.ReplicaChecks;
-import io.massifdb.sqlengine.metrics.MetricSource;
-import io.massifdb.sqlengine.metrics.Scrape;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.job.Jobs;
@@ -15,7 +16,6 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.backup.Backups;
 import io.massifdb.sqlengine.history.History;
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;

@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.WaitAccount;
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 
 /** Counts the statements and transactions of a session in the node's metrics. */

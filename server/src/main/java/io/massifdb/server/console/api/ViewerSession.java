@@ -1,10 +1,10 @@
 package io.massifdb.server.console.api;
 
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.expression.SqlException;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.audit.AuditLog;
 import io.massifdb.sqlengine.audit.SessionAudit;
-import io.massifdb.sqlengine.metrics.Metrics;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.massifdb.server.console.history;
 
+import io.massifdb.cluster.metrics.Buckets;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.sqlengine.metrics.Buckets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.massifdb.server.console.history;
 
-import io.massifdb.sqlengine.metrics.Buckets;
-import io.massifdb.sqlengine.metrics.MetricValues;
+import io.massifdb.cluster.metrics.Buckets;
+import io.massifdb.cluster.metrics.MetricValues;
 
 /** The metrics of one node that the console shows. What the node lacks is NaN. */
 public record NodeFigures(

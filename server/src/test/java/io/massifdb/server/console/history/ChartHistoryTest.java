@@ -2,10 +2,10 @@ package io.massifdb.server.console.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.metrics.Buckets;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.history.ChartHistory.Point;
 import io.massifdb.server.console.history.ChartHistory.Sample;
-import io.massifdb.sqlengine.metrics.Buckets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

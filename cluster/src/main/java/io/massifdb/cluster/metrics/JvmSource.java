@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.metrics;
+package io.massifdb.cluster.metrics;
 
 import com.sun.management.ThreadMXBean;
 import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;

@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.metrics;
+package io.massifdb.cluster.metrics;
 
 import java.util.Arrays;
 

@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.metrics;
+package io.massifdb.cluster.metrics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.metrics;
+package io.massifdb.cluster.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,4 +1,4 @@
-package io.massifdb.sqlengine.metrics;
+package io.massifdb.cluster.metrics;
 
 /**
  * Reports values that something else keeps. It is asked only at a scrape, on any thread, and waits

@@ -1,5 +1,5 @@
 /** The Prometheus metrics of a node. */
 @NullMarked
-package io.massifdb.sqlengine.metrics;
+package io.massifdb.cluster.metrics;
 
 import org.jspecify.annotations.NullMarked;
