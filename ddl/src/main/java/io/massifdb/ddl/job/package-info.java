@@ -1,6 +1,6 @@
 /**
- * Work that outlives its statement: resumable {@link io.massifdb.ddl.job.Jobs}, schema changes, and
- * the removal of dropped data.
+ * Work that outlives its statement: resumable {@link io.massifdb.cluster.job.Jobs}, schema changes,
+ * and the removal of dropped data.
  */
 @NullMarked
 package io.massifdb.ddl.job;

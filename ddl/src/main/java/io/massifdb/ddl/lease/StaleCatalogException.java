@@ -1,10 +1,12 @@
 package io.massifdb.ddl.lease;
 
+import io.massifdb.cluster.job.JobErrors;
+
 /**
  * The transaction holds a version of the catalog under which it may not begin to use a table any
  * more: another attempt gets the present one.
  */
-public final class StaleCatalogException extends RuntimeException {
+public final class StaleCatalogException extends RuntimeException implements JobErrors.Transient {
   private final long objectId;
 
   public StaleCatalogException(String message) {

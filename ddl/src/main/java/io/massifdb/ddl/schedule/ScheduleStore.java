@@ -2,7 +2,7 @@ package io.massifdb.ddl.schedule;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.massifdb.ddl.job.JobTransactions;
+import io.massifdb.cluster.job.JobTransactions;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;

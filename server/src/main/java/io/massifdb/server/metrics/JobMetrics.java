@@ -1,10 +1,10 @@
 package io.massifdb.server.metrics;
 
+import io.massifdb.cluster.job.JobCounts;
+import io.massifdb.cluster.job.JobKind;
+import io.massifdb.cluster.job.JobStatus;
 import io.massifdb.cluster.metrics.MetricSource;
 import io.massifdb.cluster.metrics.Scrape;
-import io.massifdb.ddl.job.JobCounts;
-import io.massifdb.ddl.job.JobKind;
-import io.massifdb.ddl.job.JobStatus;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.massifdb.cluster.holds.Holds;
+import io.massifdb.cluster.job.Job;
 import io.massifdb.ddl.backup.BackupCollection;
 import io.massifdb.ddl.backup.BackupNames;
 import io.massifdb.ddl.backup.BackupScope;
-import io.massifdb.ddl.job.Job;
 import io.massifdb.ddl.schedule.Schedule;
 import io.massifdb.ddl.schedule.ScheduleState;
 import io.massifdb.ddl.schedule.ScheduleStore;

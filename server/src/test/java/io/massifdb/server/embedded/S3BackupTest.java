@@ -5,8 +5,8 @@ import static io.massifdb.server.embedded.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.massifdb.ddl.job.JobStatus;
-import io.massifdb.ddl.job.Jobs;
+import io.massifdb.cluster.job.JobStatus;
+import io.massifdb.cluster.job.Jobs;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.server.seam.archive.SeaweedServer;
 import java.nio.file.Path;

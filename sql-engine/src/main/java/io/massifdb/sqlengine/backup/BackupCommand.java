@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.backup;
 
-import io.massifdb.ddl.job.Job;
-import io.massifdb.ddl.job.JobProgress;
+import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.JobProgress;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;

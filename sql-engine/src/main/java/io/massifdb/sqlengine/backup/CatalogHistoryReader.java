@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.backup;
 
 import io.massifdb.catalog.descriptor.DescriptorCodec;
+import io.massifdb.cluster.job.Pauses;
 import io.massifdb.ddl.backup.BackupSpec;
 import io.massifdb.ddl.backup.CatalogHistory;
-import io.massifdb.ddl.job.Pauses;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.changes.Change;
 import io.massifdb.kvapi.changes.ChangeQuery;

@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.backup;
 
+import io.massifdb.cluster.job.JobErrors;
+import io.massifdb.cluster.job.Pauses;
 import io.massifdb.ddl.backup.BackupJobCodec;
 import io.massifdb.ddl.backup.BackupSpec;
 import io.massifdb.ddl.backup.ExportPart;
 import io.massifdb.ddl.backup.Exported;
-import io.massifdb.ddl.job.JobErrors;
-import io.massifdb.ddl.job.Pauses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.NodeId;

@@ -1,15 +1,15 @@
 package io.massifdb.sqlengine.backup;
 
 import io.massifdb.cluster.archive.DataFile;
+import io.massifdb.cluster.job.JobErrors;
+import io.massifdb.cluster.job.JobProgress;
+import io.massifdb.cluster.job.JobRun;
 import io.massifdb.ddl.backup.BackupContents;
 import io.massifdb.ddl.backup.BackupJobCodec;
 import io.massifdb.ddl.backup.BackupSpec;
 import io.massifdb.ddl.backup.ExportPart;
 import io.massifdb.ddl.backup.Exported;
 import io.massifdb.ddl.backup.ObjectSize;
-import io.massifdb.ddl.job.JobErrors;
-import io.massifdb.ddl.job.JobProgress;
-import io.massifdb.ddl.job.JobRun;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.backup;
 
 import io.massifdb.cluster.archive.ArchiveErrors;
-import io.massifdb.ddl.job.Job;
+import io.massifdb.cluster.job.Job;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;

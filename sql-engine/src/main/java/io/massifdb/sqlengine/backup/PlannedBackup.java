@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.backup;
 
-import io.massifdb.ddl.job.JobDefinition;
+import io.massifdb.cluster.job.JobDefinition;
 import io.massifdb.kvapi.Timestamp;
 
 /** A backup that has its place in a collection, and whose job is yet to be started. */

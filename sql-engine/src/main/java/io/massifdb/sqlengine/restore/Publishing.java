@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.ddl.job.JobRun;
+import io.massifdb.cluster.job.JobRun;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.restore.ClusterRestoration;
 import io.massifdb.ddl.restore.IdMap;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.restore;
 
-import io.massifdb.ddl.job.JobProgress;
-import io.massifdb.ddl.job.JobRun;
+import io.massifdb.cluster.job.JobProgress;
+import io.massifdb.cluster.job.JobRun;
 import io.massifdb.ddl.restore.RestoreTask;
 import io.massifdb.ddl.restore.RestoreTasks;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.restore;
 
 import io.massifdb.cluster.archive.DataFile;
 import io.massifdb.cluster.archive.DataFiles;
-import io.massifdb.ddl.job.JobErrors;
-import io.massifdb.ddl.job.JobStatus;
+import io.massifdb.cluster.job.JobErrors;
+import io.massifdb.cluster.job.JobStatus;
 import io.massifdb.ddl.restore.RestoreCodec;
 import io.massifdb.ddl.restore.RestoreTask;
 import io.massifdb.execution.bulk.BulkServices;

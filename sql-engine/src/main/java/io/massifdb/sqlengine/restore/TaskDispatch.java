@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.restore;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.ddl.job.JobRun;
+import io.massifdb.cluster.job.JobRun;
 import io.massifdb.ddl.restore.RestoreCodec;
 import io.massifdb.ddl.restore.RestoreTask;
 import io.massifdb.expression.SqlException;

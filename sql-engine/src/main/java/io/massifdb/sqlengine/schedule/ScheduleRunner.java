@@ -1,10 +1,10 @@
 package io.massifdb.sqlengine.schedule;
 
+import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.JobErrors;
+import io.massifdb.cluster.job.JobStatus;
 import io.massifdb.ddl.backup.BackupNames;
 import io.massifdb.ddl.backup.BackupScope;
-import io.massifdb.ddl.job.Job;
-import io.massifdb.ddl.job.JobErrors;
-import io.massifdb.ddl.job.JobStatus;
 import io.massifdb.ddl.schedule.Schedule;
 import io.massifdb.ddl.schedule.ScheduleState;
 import io.massifdb.ddl.schedule.ScheduleState.Result;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.schedule;
 
-import io.massifdb.ddl.job.JobErrors;
+import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.ddl.schedule.Schedule;
 import io.massifdb.ddl.schedule.ScheduleStore;
 import io.massifdb.kvapi.FormatFeature;

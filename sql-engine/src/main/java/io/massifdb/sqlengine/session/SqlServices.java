@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.cluster.job.Jobs;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
-import io.massifdb.ddl.job.Jobs;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.memory.MemoryPool;

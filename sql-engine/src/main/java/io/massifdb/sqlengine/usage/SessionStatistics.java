@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.usage;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.job.Job;
+import io.massifdb.cluster.job.Job;
 import io.massifdb.sqlengine.backend.NodeQuestions;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.usage;
 
-import io.massifdb.ddl.job.Job;
+import io.massifdb.cluster.job.Job;
 import io.massifdb.ddl.job.SchemaJob;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;

@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 /**
  * How far a job has come.

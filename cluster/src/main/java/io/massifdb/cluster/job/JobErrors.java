@@ -1,7 +1,6 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 import io.massifdb.cluster.archive.ArchiveErrors;
-import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.archive.ArchiveException;
@@ -15,6 +14,9 @@ public final class JobErrors {
   /** What the transaction layer says of a range that it cannot reach. */
   private static final SqlState UNAVAILABLE = new SqlState("58000");
 
+  /// Marks an exception of a higher module after which a job tries again.
+  public interface Transient {}
+
   private JobErrors() {}
 
   public static boolean isTransient(RuntimeException failure) {
@@ -23,7 +25,7 @@ public final class JobErrors {
       case RoutingUnavailableException _,
           TimestampUnavailableException _,
           LockNotAvailableException _,
-          StaleCatalogException _ ->
+          Transient _ ->
           true;
       case TransactionException transaction -> isTransient(transaction.sqlState());
       case SqlException error -> isTransient(error.state().code());

@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

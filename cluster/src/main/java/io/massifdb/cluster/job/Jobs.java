@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.expression.SqlException;

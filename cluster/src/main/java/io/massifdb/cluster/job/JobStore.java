@@ -1,6 +1,5 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
-import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -11,6 +10,7 @@ import io.massifdb.txnlayer.NewestValue;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCoordinator;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class JobStore {
       }
       for (JobKind kind : JobKind.values()) {
         if (pair.key().equals(success(kind))) {
-          overview.successMillis().put(kind, CatalogKeys.longValue(value));
+          overview.successMillis().put(kind, ByteBuffer.wrap(value).getLong());
         }
       }
     }
@@ -131,7 +131,7 @@ final class JobStore {
     transaction.delete(key(ACTIVE, id), stored.readAt());
     transaction.put(key(FINISHED, id), JobCodec.encode(job), null);
     if (job.status() == JobStatus.SUCCEEDED) {
-      transaction.put(success(job.kind()), CatalogKeys.longBytes(job.finishedMillis()), null);
+      transaction.put(success(job.kind()), longBytes(job.finishedMillis()), null);
     }
     for (KeyValue entry : scan(transaction, KeySpan.prefix(key(ENTRIES, id)))) {
       transaction.delete(entry.key(), null);
@@ -173,7 +173,7 @@ final class JobStore {
   }
 
   private static Key key(Key prefix, long id) {
-    return Keys.append(prefix, CatalogKeys.longBytes(id));
+    return Keys.append(prefix, longBytes(id));
   }
 
   private static Key entry(long id, long epoch, long number) {
@@ -182,5 +182,9 @@ final class JobStore {
 
   private static Key success(JobKind kind) {
     return Keys.append(SUCCESSES, (kind.name() + '\0').getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static byte[] longBytes(long value) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
   }
 }

@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 /** A run must end: its job was paused, cancelled or taken by another node, or this node stops. */
 public final class JobStoppedException extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 /** The work of one {@link JobKind}. Both methods run at background priority, on any node. */
 public interface JobRunner {

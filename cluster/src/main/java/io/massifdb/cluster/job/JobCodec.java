@@ -1,8 +1,8 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.massifdb.ddl.proto.JobProto.JobRecord;
+import io.massifdb.cluster.proto.JobProto.JobRecord;
 
 /** The bytes of a {@link Job}. */
 final class JobCodec {

@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

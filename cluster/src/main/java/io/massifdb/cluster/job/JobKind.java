@@ -1,4 +1,4 @@
-package io.massifdb.ddl.job;
+package io.massifdb.cluster.job;
 
 /** What a resumable job does. Records hold the constant's name. */
 public enum JobKind {
