@@ -32,6 +32,7 @@
     <module>sql-engine</module>
     <module>jdbc-driver</module>
     <module>server</module>
+    <module>sql-tests</module>
     <module>embedded</module>
     <module>embedded-junit</module>
     <module>shell</module>

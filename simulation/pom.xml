@@ -27,7 +27,6 @@
             <additionalClasspathElement>${project.basedir}/../raft/${massif.target}/test-classes</additionalClasspathElement>
             <additionalClasspathElement>${project.basedir}/../range-store/${massif.target}/test-classes</additionalClasspathElement>
             <additionalClasspathElement>${project.basedir}/../txn-layer/${massif.target}/test-classes</additionalClasspathElement>
-            <additionalClasspathElement>${project.basedir}/../server/${massif.target}/test-classes</additionalClasspathElement>
           </additionalClasspathElements>
         </configuration>
       </plugin>

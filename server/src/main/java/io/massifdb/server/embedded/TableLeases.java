@@ -11,12 +11,12 @@ import io.massifdb.server.node.Node;
 import java.util.List;
 
 /** The leases of the ranges that hold one table, as a node finds them. */
-final class TableLeases {
+public final class TableLeases {
   private final Node node;
   private final String name;
   private final KeySpan span;
 
-  TableLeases(Node node, long table) {
+  public TableLeases(Node node, long table) {
     CatalogSnapshot catalog = node.services().catalog().latest();
     this.node = node;
     this.name =
@@ -33,7 +33,7 @@ final class TableLeases {
   }
 
   /** Returns when a report shows all leases there. */
-  void moveTo(NodeId target) {
+  public void moveTo(NodeId target) {
     var _ =
         new Patience("move the leases of " + name + " to " + target)
             .retry(() -> {

@@ -10,7 +10,7 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
-import io.massifdb.server.InMemoryEntries;
+import io.massifdb.testkit.InMemoryEntries;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDisk;
 import io.massifdb.testkit.SimulatedScheduler;

@@ -1,9 +1,12 @@
 package io.massifdb.server.seam.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.massifdb.kvapi.archive.ArchiveException.Kind;
 import io.massifdb.kvapi.archive.Destination;
+import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.testkit.SeaweedServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -24,7 +27,10 @@ class S3DestinationTest extends DestinationContract {
 
   @BeforeAll
   static void start(@TempDir Path directory) throws Exception {
-    server = new SeaweedServer(directory);
+    server =
+        SeaweedServer.start(
+                directory, FreePorts.addresses(8), new NodeDestinations(DirectoryRules.NOWHERE))
+            .orElseGet(() -> abort("SeaweedFS is not installed"));
   }
 
   @AfterAll

@@ -1,0 +1,224 @@
+package io.massifdb.sqltests.locks;
+
+import static io.massifdb.sqltests.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.sqltests.TestCluster;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The four modes of row locks conflict as in PostgreSQL, and foreign keys take the weakest. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class KeyLocksTest {
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  private static final List<String> MODES =
+      List.of("KEY SHARE", "SHARE", "NO KEY UPDATE", "UPDATE");
+
+  @BeforeEach
+  void fill() throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      run(
+          connection,
+          "CREATE TABLE IF NOT EXISTS parent (id int PRIMARY KEY, code int UNIQUE, balance int)",
+          "CREATE TABLE IF NOT EXISTS whole (id int PRIMARY KEY) PARTITION BY LIST (id)",
+          "CREATE TABLE IF NOT EXISTS one PARTITION OF whole FOR VALUES IN (1)",
+          "CREATE TABLE IF NOT EXISTS rest PARTITION OF whole DEFAULT",
+          "CREATE TABLE IF NOT EXISTS child (id int REFERENCES parent, code int REFERENCES parent"
+              + " (code), piece int REFERENCES whole)",
+          "CREATE TABLE IF NOT EXISTS lone (id int PRIMARY KEY, balance int)",
+          "DELETE FROM child",
+          "DELETE FROM whole",
+          "INSERT INTO whole VALUES (1)",
+          "DELETE FROM parent",
+          "INSERT INTO parent VALUES (1, 10, 0), (2, 20, 0)",
+          "INSERT INTO lone VALUES (1, 0) ON CONFLICT DO NOTHING");
+    }
+  }
+
+  /** One digit for each mode that is asked for: 1 where the row is to be had. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          1110; SELECT * FROM parent FOR KEY SHARE
+          1100; SELECT * FROM parent WHERE id = 1 FOR SHARE
+          1000; SELECT * FROM parent WHERE id = 1 FOR NO KEY UPDATE
+          0000; SELECT * FROM parent WHERE id = 1 FOR UPDATE
+          1000; UPDATE parent SET balance = 1, code = 10 WHERE id = 1
+          1000; INSERT INTO parent VALUES (1) ON CONFLICT (id) DO UPDATE SET balance = 2
+          0000; UPDATE parent SET code = 11 WHERE id = 1
+          0000; DELETE FROM parent WHERE id = 1
+          1110; INSERT INTO child VALUES (1)
+          1000; MERGE INTO parent USING lone ON parent.id = lone.id WHEN MATCHED THEN UPDATE SET balance = 3
+          """)
+  void modesConflictAsInPostgresql(String expected, String held) throws SQLException {
+    try (Connection holder = CLUSTER.connect(0);
+        Connection other = CLUSTER.connect(1)) {
+      run(holder, "BEGIN", held);
+      StringBuilder found = new StringBuilder();
+      for (String mode : MODES) {
+        String query =
+            "SELECT count(*) FROM (SELECT FROM parent WHERE id = 1 FOR " + mode + " %s) AS q";
+        int free = number(other, query.formatted("SKIP LOCKED"));
+        assertThat(state(other, query.formatted("NOWAIT"))).isEqualTo(free == 1 ? "ok" : "55P03");
+        found.append(free);
+      }
+      run(holder, "ROLLBACK");
+      assertThat(found).hasToString(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          SERIALIZABLE; DELETE FROM parent WHERE id = 1; INSERT INTO child VALUES (1)
+          SERIALIZABLE; INSERT INTO child VALUES (1); DELETE FROM parent WHERE id = 1
+          SERIALIZABLE; INSERT INTO child VALUES (NULL, 10); DELETE FROM parent WHERE id = 1
+          SERIALIZABLE; UPDATE parent SET code = 11 WHERE id = 1; INSERT INTO child VALUES (NULL, 10)
+          READ COMMITTED; DELETE FROM parent WHERE id = 1; INSERT INTO child VALUES (NULL, 10)
+          READ COMMITTED; INSERT INTO child VALUES (1); DELETE FROM parent WHERE id = 1
+          SERIALIZABLE; INSERT INTO child (piece) VALUES (1); UPDATE whole SET id = 2
+          READ COMMITTED; INSERT INTO child (piece) VALUES (1); DELETE FROM one
+          READ COMMITTED; INSERT INTO child VALUES (1); UPDATE parent SET id = 3 WHERE id = 1
+          """)
+  void theSecondOfARaceWaitsAndViolatesTheKey(String isolation, String first, String second)
+      throws Exception {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1);
+        ExecutorService threads = Executors.newSingleThreadExecutor()) {
+      run(two, "BEGIN ISOLATION LEVEL " + isolation, "SELECT * FROM lone");
+      run(one, "BEGIN ISOLATION LEVEL " + isolation, first);
+      Future<String> late = threads.submit(() -> state(two, second));
+      awaitWaiter(late);
+      run(one, "COMMIT");
+      assertThat(late.get()).isEqualTo("23503");
+    }
+  }
+
+  @Test
+  void aKeyShareAdmitsUpdatesAndHoldsUpDeletions() throws Exception {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1);
+        ExecutorService threads = Executors.newSingleThreadExecutor()) {
+      run(
+          one,
+          "BEGIN ISOLATION LEVEL READ COMMITTED",
+          "SELECT * FROM lone WHERE id = 1 FOR KEY SHARE",
+          "INSERT INTO child VALUES (1, 10)");
+      run(two, "UPDATE lone SET balance = 5 WHERE id = 1", "UPDATE parent SET balance = 5");
+      assertThat(number(one, "SELECT balance FROM lone WHERE id = 1")).isEqualTo(5);
+      Future<String> late = threads.submit(() -> state(two, "DELETE FROM lone WHERE id = 1"));
+      awaitWaiter(late);
+      run(one, "COMMIT");
+      assertThat(late.get()).isEqualTo("ok");
+    }
+  }
+
+  @Test
+  void aBulkLoadLocksNoParentsAndFailsIfOneGoes() throws SQLException {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1)) {
+      run(one, "INSERT INTO parent SELECT generate_series(3, 1001)");
+      run(one, "BEGIN ISOLATION LEVEL REPEATABLE READ", "INSERT INTO child SELECT id FROM parent");
+      run(two, "SET lock_timeout = '5s'", "DELETE FROM parent WHERE id = 1");
+      assertThat(state(one, "COMMIT")).isEqualTo("40001");
+    }
+  }
+
+  @Test
+  void aChildDoesNotWaitForAParentThatIsBeingInserted() throws SQLException {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1)) {
+      run(
+          one,
+          "BEGIN",
+          "INSERT INTO parent VALUES (3, 30), (1, 10) ON CONFLICT DO NOTHING",
+          "INSERT INTO parent VALUES (4, 40)");
+      assertThat(state(two, "INSERT INTO child VALUES (1, 10)")).isEqualTo("ok");
+      assertThat(state(two, "INSERT INTO child VALUES (4)")).isEqualTo("23503");
+    }
+  }
+
+  @Test
+  void theLockOfACommittedChildDoesNotHideItsParent() throws SQLException {
+    try (Connection connection = CLUSTER.connect(1)) {
+      for (int i = 0; i < 20; i++) {
+        run(connection, "INSERT INTO child VALUES (1)");
+        assertThat(
+                number(
+                    connection,
+                    "SELECT count(*) FROM (SELECT FROM parent FOR UPDATE SKIP LOCKED) AS q"))
+            .isEqualTo(2);
+      }
+    }
+  }
+
+  @Test
+  void twoHoldersOfAKeyShareThatBothDeleteAreADeadlock() throws Exception {
+    try (Connection one = CLUSTER.connect(0);
+        Connection two = CLUSTER.connect(1);
+        ExecutorService threads = Executors.newSingleThreadExecutor()) {
+      run(one, "BEGIN", "SELECT * FROM parent WHERE id = 1 FOR KEY SHARE");
+      run(two, "BEGIN", "SELECT * FROM parent WHERE id = 1 FOR KEY SHARE");
+      Future<String> late = threads.submit(() -> state(two, "DELETE FROM parent WHERE id = 1"));
+      awaitWaiter(late);
+      assertThat(List.of(state(one, "DELETE FROM parent WHERE id = 1"), late.get()))
+          .containsExactlyInAnyOrder("ok", "40P01");
+    }
+  }
+
+  private static void awaitWaiter(Future<String> statement) throws SQLException {
+    try (Connection watcher = CLUSTER.connect(2)) {
+      while (number(watcher, "SELECT count(*) FROM pg_locks WHERE NOT granted") == 0) {
+        assertThat(statement).as("the statement waits").isNotDone();
+      }
+    }
+  }
+
+  private static String state(Connection connection, String sql) {
+    try {
+      run(connection, sql);
+      return "ok";
+    } catch (SQLException e) {
+      return e.getSQLState();
+    }
+  }
+
+  private static int number(Connection connection, String sql) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(sql)) {
+      rows.next();
+      return rows.getInt(1);
+    }
+  }
+
+  @Test
+  void aKeyLockOnAnOwnNewRowDoesNotFailTheCommit() throws SQLException {
+    try (Connection one = CLUSTER.connect(0)) {
+      run(
+          one,
+          "BEGIN ISOLATION LEVEL READ COMMITTED",
+          "INSERT INTO parent VALUES (77)",
+          "SELECT * FROM parent FOR KEY SHARE",
+          "TABLE child",
+          "COMMIT");
+      assertThat(TestCluster.rows(one, "SELECT id FROM parent WHERE id = 77"))
+          .containsExactly("77");
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.massifdb.sqltests.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TypeChange;
+import io.massifdb.testkit.ThrowawayPostgres;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Runs every kind of statement as five roles and compares the outcomes with PostgreSQL 15's.
+/// `-Dmassif.record=true` first records those again from a PostgreSQL that the test starts.
+final class PrivilegeMatrixTest {
+  @Test
+  void outcomesAreThoseOfPostgresql() throws IOException {
+    if (Boolean.getBoolean("massif.record")) {
+      try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElseThrow()) {
+        PrivilegeMatrix.read().record(postgres.port());
+      }
+    }
+    try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
+      List<String> differences = PrivilegeMatrix.read().differences(cluster.sqlPort(0));
+      assertThat(String.join("\n", differences)).isEmpty();
+    }
+  }
+
+  @Test
+  void everyKindOfStatementHasARow() throws IOException {
+    Set<String> missing = new TreeSet<>();
+    Stream.of(Statement.class, Statement.AlterAction.class, TypeChange.class)
+        .flatMap(PrivilegeMatrixTest::kinds)
+        // PostgreSQL has none of these, and they need files or jobs. BackupTest has their rule.
+        .filter(kind -> !Statement.JobStatement.class.isAssignableFrom(kind))
+        .forEach(kind -> missing.add(kind.getName()));
+    Arrays.stream(Statement.ObjectKind.values()).forEach(kind -> missing.add("DROP " + kind));
+    for (PrivilegeMatrix.Row row : PrivilegeMatrix.read().rows()) {
+      // Only a statement that some role can run counts; the parser may refuse the others.
+      if (row.outcomes().contains("ok") || row.outcomes().contains("warn")) {
+        String sql = row.statements().getLast().replace("$TEMP", "pg_temp_1");
+        kinds(SqlParser.parseOne(sql).statement()).forEach(missing::remove);
+      }
+    }
+    assertThat(missing).as("kinds without a row in " + PrivilegeMatrix.FILE).isEmpty();
+  }
+
+  private static Stream<Class<?>> kinds(Class<?> type) {
+    return type.isSealed()
+        ? Arrays.stream(type.getPermittedSubclasses()).flatMap(PrivilegeMatrixTest::kinds)
+        : Stream.of(type);
+  }
+
+  private static List<String> kinds(Statement statement) {
+    List<String> kinds = new ArrayList<>(List.of(statement.getClass().getName()));
+    switch (statement) {
+      case Statement.Alter alter ->
+          alter.actions().forEach(it -> kinds.add(it.getClass().getName()));
+      case Statement.DefineType define -> kinds.add(define.change().getClass().getName());
+      case Statement.Drop drop -> kinds.add("DROP " + drop.kind());
+      default -> {}
+    }
+    return kinds;
+  }
+}
