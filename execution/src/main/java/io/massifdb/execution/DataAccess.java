@@ -1,6 +1,6 @@
 package io.massifdb.execution;
 
-import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.execution.write.DuplicateKeys;
@@ -121,8 +121,8 @@ public interface DataAccess {
     return scan(spans, reverse, program, rowLimit, Locking.NONE);
   }
 
-  /// The flows that would read the spans, not yet started; null when the gateway has to read them.
-  default @Nullable FlowSet flows(KeySpans spans) {
+  /// Where flows would read the spans; null when the gateway has to read them.
+  default @Nullable FlowTargets flows(KeySpans spans) {
     return null;
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.profile.PlanProfile;
@@ -67,6 +68,10 @@ public record ExecutionContext(
         EvaluationOrder.BATCHES,
         PartitionAccess.LOCKED,
         PlanParts.NONE);
+  }
+
+  public Workspace workspace() {
+    return new Workspace(memory, spill, evaluation);
   }
 
   public boolean isRowByRow(PhysicalPlan node) {

@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.operator.OperatorBuilder;
 import io.massifdb.execution.flow.BroadcastOperator;
 import io.massifdb.execution.flow.GatherOperator;
 import io.massifdb.execution.flow.ShuffledGatherOperator;
@@ -105,7 +106,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Turns plan nodes into operators, for one run.
-public final class OperatorFactory {
+public final class OperatorFactory implements OperatorBuilder {
   private final ExecutionContext context;
   private final ScopedEvaluation evaluation;
   private final Map<String, RecursionOperator.WorkingRows> recursions = new TreeMap<>();
@@ -160,6 +161,7 @@ public final class OperatorFactory {
     return changed;
   }
 
+  @Override
   public Operator create(PhysicalPlan plan) {
     Operator operator = given.containsKey(plan) ? given.get(plan) : operator(plan);
     // A broadcast is measured where its rows are collected.
@@ -228,10 +230,10 @@ public final class OperatorFactory {
       }
       case WorkingTable working -> new WorkingTableOperator(working(working.name()));
       case PhysicalPlan.Mutation change when change.duties().ofView() ->
-          InsteadOfOperator.of(change, create(change.input()), context);
+          InsteadOfOperator.of(change, create(change.input()), Executor::findsRow, context);
       case Insert insert -> insert(insert);
       case Update update ->
-          new UpdateOperator(update, create(update.input()), targets(update), context);
+          new UpdateOperator(update, create(update.input()), targets(update), Executor::findsRow, context);
       case Delete delete ->
           new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
@@ -329,7 +331,7 @@ public final class OperatorFactory {
     if (update != null) {
       changed.track(plan.table());
     }
-    return new InsertOperator(plan, create(plan.input()), update, changed, context);
+    return new InsertOperator(plan, create(plan.input()), update, changed, Executor::findsRow, context);
   }
 
   private Operator partitionedWrite(PhysicalPlan.PartitionedWrite plan) {
@@ -342,7 +344,7 @@ public final class OperatorFactory {
       context.references().checkAtEnd(plan.table().tableId());
     }
     return new PartitionedWriteOperator(
-        plan, create(plan.input()), new LeafWriters(this), changed, context);
+        plan, create(plan.input()), new LeafWriters(this), changed, Executor::findsRow, context);
   }
 
   private TargetRows targets(PhysicalPlan.Mutation plan) {
@@ -368,7 +370,7 @@ public final class OperatorFactory {
     return enclosing != null && enclosing.outcome() == PhysicalPlan.Outcome.MERGE;
   }
 
-  /// The node is to have this operator.
+  @Override
   public void give(PhysicalPlan node, Operator operator) {
     given.put(node, operator);
   }
@@ -386,7 +388,7 @@ public final class OperatorFactory {
     Operator whole = create(plan.input());
     return plan.stages().getLast() instanceof PhysicalPlan.Shuffle
         ? new ShuffledGatherOperator(plan, whole, broadcastOf, context)
-        : new GatherOperator(plan, whole, nodes.stream().map(broadcastOf).toList(), context);
+        : new GatherOperator(plan, whole, nodes.stream().map(broadcastOf).toList(), OperatorFactory::new, context);
   }
 
   private @Nullable ConflictUpdate onConflict(Insert insert) {

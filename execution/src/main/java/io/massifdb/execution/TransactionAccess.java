@@ -1,6 +1,6 @@
 package io.massifdb.execution;
 
-import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.journal.Journal;
 import io.massifdb.execution.usage.TableUsage;
@@ -67,7 +67,7 @@ public record TransactionAccess(
 
   /// Own writes are known to the gateway alone, and the past is read from its own replicas.
   @Override
-  public @Nullable FlowSet flows(KeySpans spans) {
+  public @Nullable FlowTargets flows(KeySpans spans) {
     if (flows == null
         || guards
         || transaction.hasWrites()
@@ -76,7 +76,7 @@ public record TransactionAccess(
     }
     List<RangePart> parts = flows.inPieces(transaction.parts(spans));
     boolean here = parts.size() == 1 && parts.getFirst().node().equals(flows.self());
-    return here ? null : new FlowSet(flows, transaction, parts);
+    return here ? null : new FlowTargets(flows, transaction, parts);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.massifdb.execution.bulk;
 
+import io.massifdb.execution.Executor;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.OperatorFactory;
 import io.massifdb.execution.operator.ComputeOperator;
@@ -105,12 +106,11 @@ public final class BatchInserter {
           routed,
           rows,
           new LeafWriters(new OperatorFactory(context)),
-          new ChangedRows(context),
-          context);
+          new ChangedRows(context), Executor::findsRow, context);
     }
     return plan.duties().ofView()
-        ? InsteadOfOperator.of(plan, rows, context)
-        : new InsertOperator(plan, rows, null, new ChangedRows(context), context);
+        ? InsteadOfOperator.of(plan, rows, Executor::findsRow, context)
+        : new InsertOperator(plan, rows, null, new ChangedRows(context), Executor::findsRow, context);
   }
 
   /// The row for which [#insert] has failed; null when the failure is not that of one row.

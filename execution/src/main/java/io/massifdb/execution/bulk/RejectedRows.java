@@ -1,5 +1,6 @@
 package io.massifdb.execution.bulk;
 
+import io.massifdb.execution.Executor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
@@ -45,7 +46,7 @@ public final class RejectedRows {
             .toList();
     this.generated = new GeneratedColumns(plan.generated(), evaluation);
     this.indexValues = new IndexValues(table, evaluation);
-    this.constraints = new RowConstraints(table, plan.checks(), context);
+    this.constraints = new RowConstraints(table, plan.checks(), Executor::findsRow, context);
   }
 
   /// Null when no row causes this failure again.

@@ -1,200 +1,25 @@
 package io.massifdb.execution.flow;
 
-import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.TransactionAccess;
-import io.massifdb.execution.memory.MemoryBudget;
-import io.massifdb.execution.memory.MemoryPool;
-import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.profile.PlanProfile;
-import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.execution.usage.TableUsage;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.codec.BatchCodec;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.vector.Batch;
-import io.massifdb.kvapi.KeySpans;
-import io.massifdb.kvapi.admission.Work;
-import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.planner.plan.Distribution;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.routing.RequestCost;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// One run of a [Fragment] for a gateway. [#run] has a thread of its own; the rest is thread-safe.
-final class Flow {
-  private static final Logger LOG = LoggerFactory.getLogger(Flow.class);
-
-  private static final int PART_BYTES = 4 << 20;
-
-  /// What goes to the gateway. With partitions that is only the report of its efforts.
-  private final FlowOutbox outbox;
-
-  private final ShuffleOutput partitions;
+/// A part of a plan that this node runs for a gateway. [#run] has a thread of its own, and the other
+/// methods are thread-safe. The subclass stands above the operators, since those start flows too.
+public abstract class Flow {
+  /// Creates the flow for a request. The flow reads through the given transaction.
+  public interface Factory {
+    Flow create(FlowRequest.Open task, Transaction reader);
+  }
 
   /// When the gateway, or a flow that reads this one, last said something.
   volatile long heardNanos;
 
-  private final FlowRequest.Open task;
-  private final Transaction reader;
-  private final AtomicLong lockWaitNanos = new AtomicLong();
-  private volatile boolean stopped;
+  protected abstract void run(Flows flows);
 
-  private final EvaluationContext evaluation =
-      new EvaluationContext() {
-        @Override
-        public void checkCancelled() {
-          if (stopped) {
-            throw new SqlException(SqlState.QUERY_CANCELED, "the flow was closed");
-          }
-          Work.step();
-        }
-      };
+  protected abstract CompletableFuture<FlowFrame> pull(FlowRequest.Pull pull);
 
-  Flow(FlowRequest.Open task, Transaction reader) {
-    this.task = task;
-    this.reader = reader;
-    this.outbox = new FlowOutbox(task.creditBytes());
-    this.partitions = new ShuffleOutput(task.wiring().partitions(), task.creditBytes());
-  }
+  /// Answers the waiting pulls, to show that the flow is alive.
+  protected abstract void flush();
 
-  CompletableFuture<FlowFrame> pull(FlowRequest.Pull pull) {
-    return pull.partition() == FlowRequest.Pull.FOR_GATEWAY
-        ? outbox.pull(pull.frame())
-        : partitions.pull(pull.partition(), pull.frame());
-  }
-
-  /// Shows those who wait that it is alive.
-  void flush() {
-    outbox.flush();
-    partitions.flush();
-  }
-
-  void run(Flows flows, MemoryPool memory, SpillSpace spill, TableUsage usage) {
-    Clock clock = flows.clock();
-    MemoryBudget budget = new MemoryBudget(task.operatorBytes(), task.limitBytes(), memory);
-    PlanProfile profile = task.measured() ? new PlanProfile(clock::monotonicNanos) : null;
-    ExecutionContext context =
-        ExecutionContext.withoutSession(
-                new TransactionAccess(reader, false, false, null, usage), evaluation, budget, spill)
-            .withProfile(profile);
-    try {
-      reader.observe(profile == null ? null : this::note);
-      reader.setLockTimeout(task.lockTimeout());
-      budget.reserve(task.fragment().length + bufferBytes());
-      Fragment fragment = FragmentCodec.decode(task.fragment());
-      Operator rows = fragment.over(task.spans(), inputs(flows, fragment), context);
-      if (task.wiring().partitions() == 0) {
-        produce(rows, batch -> send(batch, (_, encoded) -> outbox.add(encoded)));
-        outbox.finish(profile == null ? List.of() : fragment.efforts(profile), lockWaitNanos.get());
-      } else {
-        shuffle(flows, fragment, rows, context);
-      }
-    } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      LOG.debug("a flow is left to its gateway", e);
-      fail();
-    } catch (AssertionError e) {
-      fail();
-      throw e;
-    } finally {
-      reader.observe(null);
-      budget.release(budget.usedBytes());
-    }
-  }
-
-  /// A frame for each partition that it feeds, and for each flow that it reads.
-  private long bufferBytes() {
-    FlowRequest.Wiring wiring = task.wiring();
-    return task.creditBytes()
-        * (wiring.partitions() + wiring.inputs().stream().mapToLong(List::size).sum());
-  }
-
-  private List<Operator> inputs(Flows flows, Fragment fragment) {
-    FlowRequest.Wiring wiring = task.wiring();
-    List<Operator> inputs = new ArrayList<>();
-    for (PhysicalPlan shuffle : Distribution.shuffles(fragment.root())) {
-      List<FlowRequest.Address> sources = wiring.inputs().get(inputs.size());
-      inputs.add(
-          new ShuffleInput(
-              () -> new Inflow(flows, sources, wiring.partition(), evaluation), shuffle.types()));
-    }
-    return inputs;
-  }
-
-  private void shuffle(Flows flows, Fragment fragment, Operator rows, ExecutionContext context) {
-    Partitioner partitioner = new Partitioner(fragment.keys(), task.wiring().partitions());
-    try (ShuffleOutput.Writer writer =
-        partitions.writer(
-            () -> new Backlog(context.spill(), fragment.root().types()),
-            pull -> flows.await(pull, evaluation))) {
-      produce(
-          rows,
-          batch ->
-              partitioner.divide(
-                  batch,
-                  evaluation,
-                  (some, partition) ->
-                      send(some, (part, encoded) -> writer.add(partition, part, encoded))));
-      // Before the partitions end, so that the report is there when the query's rows are.
-      PlanProfile profile = context.profile();
-      outbox.finish(
-          profile == null ? List.of() : fragment.efforts(profile, writer.spilledBytes()),
-          lockWaitNanos.get());
-      writer.finish();
-    }
-  }
-
-  private void produce(Operator rows, Consumer<Batch> target) {
-    try (rows) {
-      rows.open();
-      for (Batch batch = rows.next(); batch != null; batch = rows.next()) {
-        target.accept(batch);
-        evaluation.checkCancelled();
-      }
-    }
-  }
-
-  /// A wide batch travels in parts, so that a frame fits into a message.
-  private void send(Batch batch, BiConsumer<Batch, byte[]> target) {
-    byte[] encoded = BatchCodec.encode(batch);
-    int parts = Math.min(batch.size(), Math.ceilDiv(encoded.length, PART_BYTES));
-    if (parts <= 1) {
-      target.accept(batch, encoded);
-      return;
-    }
-    int rows = batch.size() / parts;
-    for (int from = 0; from < batch.size(); from += rows) {
-      send(batch.part(from, Math.min(batch.size(), from + rows)), target);
-      evaluation.checkCancelled();
-    }
-  }
-
-  /// Other flows of the transaction on this node are heard too.
-  private void note(RequestCost cost) {
-    KeySpans spans = task.spans();
-    if (cost instanceof RequestCost.OfRange request
-        && spans != null
-        && spans.contains(request.key())) {
-      lockWaitNanos.addAndGet(cost.waits().lockNanos());
-    }
-  }
-
-  private void fail() {
-    outbox.fail();
-    partitions.fail();
-  }
-
-  void stop() {
-    stopped = true;
-    fail();
-    reader.cancel();
-  }
+  protected abstract void stop();
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// They are read in key order, so rows come as they would from one scan. Confined to the query's
 /// thread.
-public final class FlowSet implements AutoCloseable {
+final class FlowSet implements AutoCloseable {
   private static final int CREDIT_BYTES = 256 << 10;
   private static final int FLOWS_PER_NODE = 2;
   private static final int WINDOW_MAX = 32;
@@ -48,20 +48,16 @@ public final class FlowSet implements AutoCloseable {
   private int frames;
   private volatile boolean closed;
 
-  public FlowSet(Flows flows, Transaction transaction, List<RangePart> parts) {
-    this.flows = flows;
-    this.transaction = transaction;
+  FlowSet(FlowTargets targets) {
+    this.flows = targets.flows();
+    this.transaction = targets.transaction();
+    List<RangePart> parts = targets.parts();
     this.waiting = new ArrayDeque<>(parts);
     this.window =
         Math.clamp(
             FLOWS_PER_NODE * parts.stream().map(RangePart::node).distinct().count(),
             1,
             Math.min(parts.size(), WINDOW_MAX));
-  }
-
-  /// In place of these flows, those of a plan with Shuffles over the scans; see [ShuffleSet#of].
-  @Nullable ShuffleSet shuffling(List<KeySpans> scans) {
-    return ShuffleSet.of(flows, transaction, scans);
   }
 
   /// Ends the flow that was read last and turns to the next; null when there is none.

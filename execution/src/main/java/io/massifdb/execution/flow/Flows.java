@@ -50,9 +50,9 @@ import org.jspecify.annotations.Nullable;
 /// A flow only reads, at the snapshot of a transaction that its gateway keeps alive. It reads as a
 /// gateway would, so a range that splits or moves is followed from the key that was reached. It has
 /// one way to fail, whatever the cause: pulls get no frame. Then the gateway computes that part
-/// itself ([GatherOperator]), and meets the error if it is one of the query.
+/// itself (`GatherOperator`), and meets the error if it is one of the query.
 ///
-/// The flows of a shuffle pull from each other in the same way ([ShuffleSet], ADR 0063).
+/// The flows of a shuffle pull from each other in the same way (`ShuffleSet`, ADR 0063).
 public final class Flows implements AutoCloseable {
 
   /// Either side shows so often that it is alive.
@@ -76,9 +76,7 @@ public final class Flows implements AutoCloseable {
   private final Scheduler scheduler;
   private final Admission admission;
   private final TransactionCoordinator transactions;
-  private final MemoryPool memory;
-  private final SpillSpace spill;
-  private final TableUsage usage;
+  private final Flow.Factory factory;
   private final IntSupplier machines;
   private final Function<KeySpan, List<Key>> cuts;
   private final Tracer tracer;
@@ -93,9 +91,7 @@ public final class Flows implements AutoCloseable {
       Scheduler scheduler,
       Admission admission,
       TransactionCoordinator transactions,
-      MemoryPool memory,
-      SpillSpace spill,
-      TableUsage usage,
+      Flow.Factory factory,
       IntSupplier machines,
       Function<KeySpan, List<Key>> cuts,
       Tracer tracer) {
@@ -104,9 +100,7 @@ public final class Flows implements AutoCloseable {
     this.scheduler = scheduler;
     this.admission = admission;
     this.transactions = transactions;
-    this.memory = memory;
-    this.spill = spill;
-    this.usage = usage;
+    this.factory = factory;
     this.machines = machines;
     this.cuts = cuts;
     this.tracer = tracer;
@@ -239,8 +233,7 @@ public final class Flows implements AutoCloseable {
 
   private void open(NodeId gateway, FlowRequest.Id id, FlowRequest.Open task) {
     Flow flow =
-        new Flow(
-            task,
+        factory.create(task,
             transactions.borrow(
                 new TransactionHeader(id.transaction(), null, gateway, task.snapshot())));
     flow.heardNanos = clock.monotonicNanos();
@@ -250,7 +243,7 @@ public final class Flows implements AutoCloseable {
           () -> {
             try (Work _ = admission.begin(new Account(task.priority()), StopSignal.NEVER);
                 Span _ = Span.continuing(tracer, "flow", task.trace())) {
-              flow.run(this, memory, spill, usage);
+              flow.run(this);
             }
           });
       clock.schedule(BEAT, () -> beat(id));

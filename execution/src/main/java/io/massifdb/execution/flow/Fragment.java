@@ -1,7 +1,8 @@
 package io.massifdb.execution.flow;
 
+import io.massifdb.execution.operator.OperatorBuilder;
 import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.OperatorFactory;
+
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.usage.Reads;
@@ -43,8 +44,7 @@ record Fragment(
   /// The operators for some of the scan's spans, and for one partition of the Shuffles.
   ///
   /// @param inputs for each of [Distribution#shuffles]
-  Operator over(@Nullable KeySpans spans, List<Operator> inputs, ExecutionContext context) {
-    OperatorFactory factory = new OperatorFactory(context);
+  Operator over(@Nullable KeySpans spans, List<Operator> inputs, OperatorBuilder factory, ExecutionContext context) {
     List<PhysicalPlan> stages = Distribution.stages(root).reversed();
     if (scan != null) {
       factory.give(

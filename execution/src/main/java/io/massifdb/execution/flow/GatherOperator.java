@@ -1,5 +1,7 @@
 package io.massifdb.execution.flow;
 
+import io.massifdb.execution.operator.OperatorBuilder;
+import java.util.function.Function;
 import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.scan.ScanOperator;
@@ -33,6 +35,7 @@ public final class GatherOperator implements Operator {
   private final PhysicalPlan.Gather plan;
   private final Operator whole;
   private final List<BroadcastOperator> broadcasts;
+  private final Function<ExecutionContext, OperatorBuilder> builders;
   private final ExecutionContext context;
   private boolean restricted;
   private @Nullable FlowSet flows;
@@ -46,14 +49,15 @@ public final class GatherOperator implements Operator {
 
   /// @param whole the input over all spans
   /// @param broadcasts those within it, from the lowest to the highest
+  /// @param builders builds the operators with which the gateway repeats a flow that has failed
   public GatherOperator(
       PhysicalPlan.Gather plan,
       Operator whole,
-      List<BroadcastOperator> broadcasts,
-      ExecutionContext context) {
+      List<BroadcastOperator> broadcasts, Function<ExecutionContext, OperatorBuilder> builders, ExecutionContext context) {
     this.plan = plan;
     this.whole = whole;
     this.broadcasts = broadcasts;
+    this.builders = builders;
     this.context = context;
   }
 
@@ -67,14 +71,14 @@ public final class GatherOperator implements Operator {
   public void open() {
     IndexScan scan = (IndexScan) plan.stages().getLast();
     List<KeySpan> spans = new SpanEncoder(scan.index(), context.evaluation()).spans(scan.spans());
-    FlowSet possible =
+    FlowTargets possible =
         restricted || spans.isEmpty() ? null : context.data().flows(new KeySpans(spans));
     restricted = false;
     if (possible == null || !BroadcastOperator.collectAll(broadcasts) || joinsNothing()) {
       whole.open();
       return;
     }
-    flows = possible;
+    flows = new FlowSet(possible);
     Reads.scan(context.data().usage(), scan, 1, 0);
     fragment =
         FragmentCodec.encode(
@@ -87,7 +91,7 @@ public final class GatherOperator implements Operator {
             context.evaluation());
     broadcasts.forEach(Operator::close);
     if (plan.input() instanceof Sort sort) {
-      mergeAll(possible, sort);
+      mergeAll(flows, sort);
     }
   }
 
@@ -143,8 +147,8 @@ public final class GatherOperator implements Operator {
     Operator rows = received(from);
     if (rows == null) {
       closePart();
-      rows =
-          FragmentCodec.decode(fragment).over(next.spans(), List.of(), context.withProfile(null));
+      ExecutionContext unmeasured = context.withProfile(null);
+      rows = FragmentCodec.decode(fragment).over(next.spans(), List.of(), builders.apply(unmeasured), unmeasured);
     }
     part = rows;
     rows.open();

@@ -93,9 +93,9 @@ public final class ShuffledGatherOperator implements Operator {
       }
     }
     for (KeySpans scan : scans) {
-      FlowSet possible = context.data().flows(scan);
+      FlowTargets possible = context.data().flows(scan);
       if (possible != null) {
-        return possible.shuffling(scans);
+        return ShuffleSet.of(possible.flows(), possible.transaction(), scans);
       }
     }
     return null;
@@ -153,7 +153,7 @@ public final class ShuffledGatherOperator implements Operator {
   /// Takes all rows, and returns the last frames.
   private List<FlowFrame> receive(Inflow inflow) {
     List<FlowFrame> ends = new ArrayList<>();
-    RowSpool rows = new RowSpool(plan.types(), context);
+    RowSpool rows = new RowSpool(plan.types(), context.workspace());
     spool = rows;
     for (Inflow.Arrival arrival = inflow.next(); arrival != null; arrival = inflow.next()) {
       for (byte[] encoded : arrival.frame().batches()) {

@@ -1,6 +1,7 @@
 package io.massifdb.execution.memory;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.expression.eval.EvaluationContext;
+
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -28,12 +29,12 @@ public final class RowStore implements AutoCloseable {
   }
 
   /// Everything that the operator delivers; opens and closes it.
-  public static RowStore drain(Operator input, List<SqlType> types, ExecutionContext context) {
-    RowStore store = new RowStore(types, context.memory());
+  public static RowStore drain(Operator input, List<SqlType> types, MemoryBudget memory, EvaluationContext evaluation) {
+    RowStore store = new RowStore(types, memory);
     try (input) {
       input.open();
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        context.evaluation().checkCancelled();
+        evaluation.checkCancelled();
         store.append(batch);
       }
       return store;

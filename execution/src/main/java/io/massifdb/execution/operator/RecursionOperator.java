@@ -57,7 +57,7 @@ public final class RecursionOperator implements Operator {
     if (started && (last == null || last.size() == 0)) {
       return null;
     }
-    RowStore added = fresh(RowStore.drain(started ? step : seed, types, context));
+    RowStore added = fresh(RowStore.drain(started ? step : seed, types, context.memory(), context.evaluation()));
     started = true;
     if (last != null) {
       last.close();

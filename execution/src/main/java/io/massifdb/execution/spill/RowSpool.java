@@ -1,6 +1,6 @@
 package io.massifdb.execution.spill;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.type.SqlType;
@@ -18,18 +18,18 @@ public final class RowSpool implements AutoCloseable {
   /// Rows in memory come as one batch, for which a reader builds objects per row.
   private static final int MEMORY_ROWS_MAX = 32 << 10;
 
-  private final ExecutionContext context;
+  private final Workspace workspace;
   private final RowStore held;
   private @Nullable SpillFile file;
 
-  public RowSpool(List<SqlType> types, ExecutionContext context) {
-    this.context = context;
-    held = new RowStore(types, context.memory(), 1); // Most statements write one row.
+  public RowSpool(List<SqlType> types, Workspace workspace) {
+    this.workspace = workspace;
+    held = new RowStore(types, workspace.memory(), 1); // Most statements write one row.
   }
 
   /// What a statement that writes keeps in memory for one purpose.
-  public static long bytesMax(ExecutionContext context) {
-    return Math.min(MEMORY_BYTES_MAX, context.memory().operatorBytes());
+  public static long bytesMax(MemoryBudget memory) {
+    return Math.min(MEMORY_BYTES_MAX, memory.operatorBytes());
   }
 
   /// Takes all rows of the input; opens and closes it.
@@ -37,7 +37,7 @@ public final class RowSpool implements AutoCloseable {
     try (input) {
       input.open();
       for (Batch batch = input.next(); batch != null; batch = input.next()) {
-        context.evaluation().checkCancelled();
+        workspace.evaluation().checkCancelled();
         append(batch);
       }
     }
@@ -49,9 +49,9 @@ public final class RowSpool implements AutoCloseable {
       return;
     }
     held.append(batch);
-    if (held.heldBytes() > bytesMax(context) || held.size() > MEMORY_ROWS_MAX) {
+    if (held.heldBytes() > bytesMax(workspace.memory()) || held.size() > MEMORY_ROWS_MAX) {
       Supplier<@Nullable Batch> rows = reader();
-      SpillFile created = context.spill().create(held.types());
+      SpillFile created = workspace.spill().create(held.types());
       file = created;
       for (Batch part = rows.get(); part != null; part = rows.get()) {
         created.append(part);
@@ -76,7 +76,7 @@ public final class RowSpool implements AutoCloseable {
     }
     Supplier<@Nullable Batch> rows = reader();
     for (Batch batch = rows.get(); batch != null; batch = rows.get()) {
-      context.evaluation().checkCancelled();
+      workspace.evaluation().checkCancelled();
       action.accept(batch);
     }
   }

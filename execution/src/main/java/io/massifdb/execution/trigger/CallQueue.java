@@ -1,8 +1,8 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.codec.RowCodec;
@@ -29,7 +29,7 @@ final class CallQueue implements AutoCloseable {
   /// The place of the site, the old row and the new row.
   private static final List<SqlType> SPOOLED = List.of(SqlType.INT8, SqlType.BYTEA, SqlType.BYTEA);
 
-  private final ExecutionContext context;
+  private final Workspace workspace;
   private final List<TriggerCall> recent = new ArrayList<>();
   private final List<Spooled> sites = new ArrayList<>();
   private final Map<SiteKey, Integer> places = new HashMap<>();
@@ -57,16 +57,16 @@ final class CallQueue implements AutoCloseable {
     }
   }
 
-  CallQueue(ExecutionContext context) {
-    this.context = context;
+  CallQueue(Workspace workspace) {
+    this.workspace = workspace;
   }
 
   long size() {
     return size;
   }
 
-  ExecutionContext context() {
-    return context;
+  Workspace workspace() {
+    return workspace;
   }
 
   void add(TriggerCall call) {
@@ -85,7 +85,7 @@ final class CallQueue implements AutoCloseable {
     }
     recent.clear();
     if (spool == null) {
-      spool = new RowSpool(SPOOLED, context);
+      spool = new RowSpool(SPOOLED, workspace);
     }
     spool.append(rows.take());
   }
@@ -106,7 +106,7 @@ final class CallQueue implements AutoCloseable {
     Supplier<@Nullable Batch> rows = spool == null ? () -> null : spool.reader();
     for (Batch batch = rows.get(); batch != null; batch = rows.get()) {
       for (int i = 0; i < batch.size(); i++) {
-        context.evaluation().checkCancelled();
+        workspace.evaluation().checkCancelled();
         Spooled of = sites.get(((Long) Objects.requireNonNull(batch.get(i, 0))).intValue());
         action.accept(
             new TriggerCall(

@@ -1,7 +1,7 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.execution.ExecutionContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,9 +37,9 @@ public final class DeferredTriggers {
   /// The trigger's calls with numbers from `next` to below `end` are still to be made.
   private record Progress(Trigger trigger, Set<Long> tables, long next, long end) {}
 
-  void add(TriggerCall call, ExecutionContext context) {
+  void add(TriggerCall call, Workspace workspace) {
     if (growing == null) {
-      growing = new CallQueue(context);
+      growing = new CallQueue(workspace);
       segments.add(new Segment(count, growing));
     }
     growing.add(call);

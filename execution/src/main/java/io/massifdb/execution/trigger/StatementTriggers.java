@@ -1,7 +1,7 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.execution.ExecutionContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -76,14 +76,14 @@ public final class StatementTriggers implements AutoCloseable {
     eventsOf(tableId).forEach(it -> it.begin(session));
   }
 
-  void add(TriggerCall call, ExecutionContext context) {
+  void add(TriggerCall call, Workspace workspace) {
     if (queue == null) {
-      queue = new CallQueue(context);
+      queue = new CallQueue(workspace);
     }
     queue.add(call);
     if (isEarly(call)) {
       if (early == null) {
-        early = new CallQueue(context);
+        early = new CallQueue(workspace);
       }
       early.add(call);
     }
@@ -133,7 +133,7 @@ public final class StatementTriggers implements AutoCloseable {
           return;
         }
         if (isDeferred.test(call.trigger())) {
-          deferred.add(call, calls.context());
+          deferred.add(call, calls.workspace());
         } else {
           make(call);
         }

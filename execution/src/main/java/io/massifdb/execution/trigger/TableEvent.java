@@ -1,7 +1,7 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.execution.ExecutionContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class TableEvent implements AutoCloseable {
     this.event = event;
   }
 
-  void add(ArmedTrigger armed, ExecutionContext context) {
+  void add(ArmedTrigger armed, Workspace workspace) {
     Trigger trigger = armed.site.trigger();
     if (!trigger.forEachRow()
         && statementTriggers.stream().noneMatch(it -> it.site.trigger().oid() == trigger.oid())) {
@@ -38,10 +38,10 @@ final class TableEvent implements AutoCloseable {
     }
     List<SqlType> types = Objects.requireNonNull(armed.site.rowType().row()).types();
     if (oldRows == null && !trigger.oldTable().isEmpty()) {
-      oldRows = new TransitionRows(types, context);
+      oldRows = new TransitionRows(types, workspace);
     }
     if (newRows == null && !trigger.newTable().isEmpty()) {
-      newRows = new TransitionRows(types, context);
+      newRows = new TransitionRows(types, workspace);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.massifdb.execution.trigger;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.type.SqlType;
@@ -14,8 +14,8 @@ final class TransitionRows implements AutoCloseable {
   private final RowSpool spool;
   private final BatchBuilder recent;
 
-  TransitionRows(List<SqlType> types, ExecutionContext context) {
-    spool = new RowSpool(types, context);
+  TransitionRows(List<SqlType> types, Workspace workspace) {
+    spool = new RowSpool(types, workspace);
     recent = new BatchBuilder(types);
   }
 

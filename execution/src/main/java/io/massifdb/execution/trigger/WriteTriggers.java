@@ -1,8 +1,10 @@
 package io.massifdb.execution.trigger;
 
+import io.massifdb.execution.spill.Workspace;
+import java.util.function.Supplier;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.ExecutionContext;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.Casts;
@@ -19,19 +21,25 @@ import org.jspecify.annotations.Nullable;
 /// columns.
 public final class WriteTriggers {
   private final TableLayout table;
-  private final ExecutionContext context;
+  private final TriggerSession session;
+  private final Supplier<StatementTriggers> statement;
+  private final Workspace workspace;
   private final List<ArmedTrigger> armed = new ArrayList<>();
   private final List<Integer> visible = new ArrayList<>();
   private final List<SqlType> types;
 
   /// All operators of a statement are made before the first one runs.
-  public WriteTriggers(TableLayout table, WriteDuties duties, ExecutionContext context) {
+  ///
+  /// @param statement called only if a trigger is armed, so other statements need no such object
+  public WriteTriggers(TableLayout table, WriteDuties duties, TriggerSession session, Supplier<StatementTriggers> statement, Workspace workspace) {
     this.table = table;
-    this.context = context;
+    this.session = session;
+    this.statement = statement;
+    this.workspace = workspace;
     for (PlannedTrigger planned : duties.triggers()) {
-      if (planned.trigger().mode().firesIn(session().isReplica())) {
-        armed.add(new ArmedTrigger(planned, table, duties.rowType(), context.evaluation()));
-        statement().event(table.tableId(), planned.event()).add(armed.getLast(), context);
+      if (planned.trigger().mode().firesIn(session.isReplica())) {
+        armed.add(new ArmedTrigger(planned, table, duties.rowType(), workspace.evaluation()));
+        statement.get().event(table.tableId(), planned.event()).add(armed.getLast(), workspace);
       }
     }
     for (int i = 0; !armed.isEmpty() && i < table.columns().size(); i++) {
@@ -42,25 +50,17 @@ public final class WriteTriggers {
     types = armed.isEmpty() ? List.of() : Objects.requireNonNull(duties.rowType().row()).types();
   }
 
-  private TriggerSession session() {
-    return context.references().session();
-  }
-
-  private StatementTriggers statement() {
-    return context.references().triggers();
-  }
-
   /// Before the operator reads its input.
   public void begin() {
     if (!armed.isEmpty()) {
-      statement().begin(table.tableId());
+      statement.get().begin(table.tableId());
     }
   }
 
   /// After its last row.
   public void end() {
     if (!armed.isEmpty()) {
-      statement().end(table.tableId());
+      statement.get().end(table.tableId());
     }
   }
 
@@ -83,9 +83,9 @@ public final class WriteTriggers {
           && trigger.forEachRow()
           && trigger.time() != Trigger.Time.AFTER
           && each.holds(oldRow, present)) {
-        context.evaluation().checkCancelled();
+        workspace.evaluation().checkCancelled();
         RecordValue result =
-            session()
+            session
                 .call(
                     new TriggerCall(
                         each.site, record(oldRow), deletes ? null : record(present), List.of()));
@@ -106,7 +106,7 @@ public final class WriteTriggers {
     if (armed.isEmpty()) {
       return;
     }
-    TableEvent all = statement().event(table.tableId(), event);
+    TableEvent all = statement.get().event(table.tableId(), event);
     if (all.keepsRows()) {
       all.keep(record(oldRow), record(newRow));
     }
@@ -114,8 +114,8 @@ public final class WriteTriggers {
       if (each.site.event() == event
           && each.is(Trigger.Time.AFTER, true)
           && each.holds(oldRow, newRow)) {
-        statement()
-            .add(new TriggerCall(each.site, record(oldRow), record(newRow), List.of()), context);
+        statement.get()
+            .add(new TriggerCall(each.site, record(oldRow), record(newRow), List.of()), workspace);
       }
     }
   }
@@ -150,7 +150,7 @@ public final class WriteTriggers {
       changed[visible.get(i)] =
           given.equals(wanted)
               ? value
-              : Casts.cast(value, given, wanted, false, context.evaluation());
+              : Casts.cast(value, given, wanted, false, workspace.evaluation());
     }
     return changed;
   }

@@ -55,7 +55,7 @@ public final class ChangedRows implements AutoCloseable {
           new KeySet(
               context.spill(),
               context.memory(),
-              RowSpool.bytesMax(context),
+              RowSpool.bytesMax(context.memory()),
               context.evaluation()::checkCancelled);
     }
     keys.add(table.primary().key(row));

@@ -57,7 +57,7 @@ final class ConflictResolver {
       ReferenceWatch references,
       ChangedRows changed,
       WriteTriggers triggers,
-      ExecutionContext context) {
+      RowConstraints.Queries queries, ExecutionContext context) {
     this.triggers = triggers;
     this.rowByRow = context.isRowByRow(plan);
     this.stale = new StaleRows(plan.table(), context);
@@ -69,9 +69,9 @@ final class ConflictResolver {
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
-    this.constraints = RowConstraints.afterConflict(table, checks, context);
+    this.constraints = RowConstraints.afterConflict(table, checks, queries, context);
     List<RowCheck> ofViews = Each.filter(checks, it -> it.kind() == CheckKind.VIEW);
-    this.checkOptions = ofViews.isEmpty() ? null : new RowConstraints(table, ofViews, context);
+    this.checkOptions = ofViews.isEmpty() ? null : new RowConstraints(table, ofViews, queries, context);
     List<IndexLayout> arbiters =
         table.indexes().stream()
             .filter(IndexLayout::unique)

@@ -31,6 +31,7 @@ public final class InsertOperator extends WritingOperator {
   private final Insert plan;
   private final Expressions row;
   private final List<RowCheck> checks;
+  private final RowConstraints.Queries queries;
   private final RowConstraints constraints;
   private final RowWriter writer;
   private final IndexValues indexValues;
@@ -57,19 +58,20 @@ public final class InsertOperator extends WritingOperator {
       Operator input,
       @Nullable ConflictUpdate update,
       ChangedRows changed,
-      ExecutionContext context) {
+      RowConstraints.Queries queries, ExecutionContext context) {
     super(plan, input, plan.returning(), context);
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.plan = plan;
     this.update = update;
     this.changed = changed;
+    this.queries = queries;
     this.row = new Expressions(plan.row(), context.parts());
-    this.checks = postponeViewChecks(plan.checks());
+    this.checks = postponeViewChecks(plan.checks(), queries);
     this.constraints =
         new RowConstraints(
             table,
             Each.filter(checks, it -> plan.conflict() == null || it.kind() != CheckKind.VIEW),
-            context);
+            queries, context);
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =
@@ -87,7 +89,7 @@ public final class InsertOperator extends WritingOperator {
         conflict == null
             ? null
             : new ConflictResolver(
-                plan, checks, conflict, update, references, changed, triggers, context);
+                plan, checks, conflict, update, references, changed, triggers, queries, context);
     Consumer<Batch> check = resolver == null ? references::check : references::checkChanged;
     checksEachBatch = !rows.isOnDisk() || !references.hasChecks();
     if (checksEachBatch) {
@@ -95,7 +97,7 @@ public final class InsertOperator extends WritingOperator {
       return;
     }
     // A row may refer to one that comes later.
-    try (RowSpool written = new RowSpool(resolver == null ? tableTypes() : pairTypes(), context)) {
+    try (RowSpool written = new RowSpool(resolver == null ? tableTypes() : pairTypes(), context.workspace())) {
       rows.forEach(batch -> written.append(write(batch, resolver)));
       written.forEach(check);
     }

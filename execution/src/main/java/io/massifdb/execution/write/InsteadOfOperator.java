@@ -26,7 +26,7 @@ public final class InsteadOfOperator extends WritingOperator {
       Operator input,
       @Nullable List<Expression> row,
       @Nullable List<Expression> returning,
-      ExecutionContext context) {
+      RowConstraints.Queries queries, ExecutionContext context) {
     super(plan, input, returning, context);
     this.event = event;
     this.checks =
@@ -37,20 +37,20 @@ public final class InsteadOfOperator extends WritingOperator {
               case PhysicalPlan.Update update -> update.checks();
               case PhysicalPlan.Delete _, PhysicalPlan.PartitionedWrite _ -> List.of();
             },
-            context);
+            queries, context);
     this.newRow = row == null ? null : new Expressions(row);
   }
 
   public static InsteadOfOperator of(
-      PhysicalPlan.Mutation plan, Operator input, ExecutionContext context) {
+      PhysicalPlan.Mutation plan, Operator input, RowConstraints.Queries queries, ExecutionContext context) {
     return switch (plan) {
       case PhysicalPlan.Insert it ->
-          new InsteadOfOperator(it, Trigger.Event.INSERT, input, it.row(), it.returning(), context);
+          new InsteadOfOperator(it, Trigger.Event.INSERT, input, it.row(), it.returning(), queries, context);
       case PhysicalPlan.Update it ->
-          new InsteadOfOperator(it, Trigger.Event.UPDATE, input, it.row(), it.returning(), context);
+          new InsteadOfOperator(it, Trigger.Event.UPDATE, input, it.row(), it.returning(), queries, context);
       case PhysicalPlan.PartitionedWrite _ -> throw new AssertionError("a view has no partitions");
       case PhysicalPlan.Delete it ->
-          new InsteadOfOperator(it, Trigger.Event.DELETE, input, null, it.returning(), context);
+          new InsteadOfOperator(it, Trigger.Event.DELETE, input, null, it.returning(), queries, context);
     };
   }
 

@@ -1,7 +1,7 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.ExecutionContext;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
@@ -48,20 +48,20 @@ public final class KeyEvents implements AutoCloseable {
   private final long keyOid;
   private final Kind kind;
   private final List<SqlType> types;
-  private final ExecutionContext context;
+  private final Workspace workspace;
   private final List<@Nullable Object[]> recent = new ArrayList<>();
   private @Nullable RowSpool spool;
   private boolean hasNulls;
 
-  KeyEvents(long keyOid, Kind kind, List<SqlType> types, ExecutionContext context) {
+  KeyEvents(long keyOid, Kind kind, List<SqlType> types, Workspace workspace) {
     this.keyOid = keyOid;
     this.kind = kind;
     this.types = types;
-    this.context = context;
+    this.workspace = workspace;
   }
 
-  ExecutionContext context() {
-    return context;
+  Workspace workspace() {
+    return workspace;
   }
 
   public long keyOid() {
@@ -77,7 +77,7 @@ public final class KeyEvents implements AutoCloseable {
     return types;
   }
 
-  /// The rows; null when they are many, and a plan must read them ([Executor]).
+  /// The rows; null when they are many, and a plan must read them (`Executor`).
   public @Nullable List<@Nullable Object[]> few() {
     return spool == null ? recent : null;
   }
@@ -108,12 +108,12 @@ public final class KeyEvents implements AutoCloseable {
   /// @param check over the values of an event
   public KeyEvents withoutParent(
       ReferenceCheck check, DataAccess data, EvaluationContext evaluation) {
-    KeyEvents orphans = new KeyEvents(keyOid, kind, types, context);
+    KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
     Consumer<Batch> search =
         rows -> {
           IntConsumer keep = row -> orphans.add(new RowWrites(rows).row(row));
           Map<Key, Integer> wanted =
-              ReferenceWatch.parents(check, rows, _ -> false, evaluation, keep);
+              ParentKeys.of(check, rows, _ -> false, evaluation, keep);
           List<Integer> firstRows = List.copyOf(wanted.values());
           data.requirePresent(List.copyOf(wanted.keySet()), i -> keep.accept(firstRows.get(i)));
         };
@@ -144,7 +144,7 @@ public final class KeyEvents implements AutoCloseable {
   /// Moves all rows to the spool.
   public RowSpool spooled() {
     if (spool == null) {
-      spool = new RowSpool(types, context);
+      spool = new RowSpool(types, workspace);
     }
     if (!recent.isEmpty()) {
       Batch rows = recentRows();

@@ -28,7 +28,7 @@ final class LeafUpdateTriggers {
       ChangedRows changed,
       ExecutionContext context) {
     this.leaf = leaf;
-    this.triggers = new WriteTriggers(leaf, plan.duties(), context);
+    this.triggers = context.references().armTriggers(leaf, plan.duties(), context.workspace());
     this.fromParent = new Expressions(plan.fromParent());
     this.toParent = new Expressions(plan.toParent());
     this.changed = changed;

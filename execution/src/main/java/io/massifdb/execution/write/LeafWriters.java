@@ -1,6 +1,7 @@
 package io.massifdb.execution.write;
 
-import io.massifdb.execution.OperatorFactory;
+import io.massifdb.execution.operator.OperatorBuilder;
+
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.profile.MeasuredOperator;
@@ -13,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the plans of a partitioned table's leaves, each as often as there are rows for it.
 public final class LeafWriters {
-  private final OperatorFactory factory;
+  private final OperatorBuilder factory;
 
   /// Made when they are first needed: of hundreds of partitions a statement may write to one.
   private final IdentityHashMap<PhysicalPlan, Operator> operators = new IdentityHashMap<>();
 
   private @Nullable Batch pending;
 
-  public LeafWriters(OperatorFactory factory) {
+  public LeafWriters(OperatorBuilder factory) {
     this.factory = factory;
   }
 

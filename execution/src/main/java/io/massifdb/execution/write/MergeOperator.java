@@ -49,7 +49,7 @@ public final class MergeOperator implements MutationOperator {
   }
 
   private void runClauses(@Nullable Batch row) {
-    try (RowSpool given = new RowSpool(join.step().plan().types(), context)) {
+    try (RowSpool given = new RowSpool(join.step().plan().types(), context.workspace())) {
       if (row != null) {
         given.append(row);
       }

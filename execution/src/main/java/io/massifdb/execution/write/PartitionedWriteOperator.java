@@ -56,7 +56,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
       Operator input,
       LeafWriters leaves,
       ChangedRows changed,
-      ExecutionContext context) {
+      RowConstraints.Queries queries, ExecutionContext context) {
     super(plan, input, plan.returning(), context);
     this.plan = plan;
     this.leaves = leaves;
@@ -76,7 +76,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
             : plan.statement() instanceof Update it ? it.checks() : List.of();
     this.bounds =
         new RowConstraints(
-            table, Each.filter(checks, it -> it.kind() == CheckKind.PARTITION), context);
+            table, Each.filter(checks, it -> it.kind() == CheckKind.PARTITION), queries, context);
   }
 
   @Override

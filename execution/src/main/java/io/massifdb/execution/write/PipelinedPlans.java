@@ -135,7 +135,7 @@ public final class PipelinedPlans {
       for (ReferenceCheck check : insert.references()) {
         // A deferred check must not lock its parent yet.
         if (check.timing() != ForeignKey.Timing.INITIALLY_DEFERRED) {
-          ReferenceWatch.parents(check, rows, _ -> false, context)
+          ParentKeys.of(check, rows, _ -> false, context)
               .keySet()
               .forEach(key -> reads.add(KeyRead.ofPresence(key)));
         }

@@ -1,6 +1,9 @@
 package io.massifdb.execution.write;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.spill.Workspace;
+import io.massifdb.execution.trigger.WriteTriggers;
+import io.massifdb.planner.plan.WriteDuties;
 import io.massifdb.execution.trigger.StatementTriggers;
 import io.massifdb.execution.trigger.TriggerSession;
 import io.massifdb.execution.write.KeyEvents.Kind;
@@ -71,6 +74,11 @@ public final class ReferenceEvents implements AutoCloseable {
     return triggers;
   }
 
+  /// Arms the triggers of one operator that writes to the table.
+  public WriteTriggers armTriggers(TableLayout table, WriteDuties duties, Workspace workspace) {
+    return new WriteTriggers(table, duties, session, this::triggers, workspace);
+  }
+
   /// Hands the triggers over to the caller.
   public StatementTriggers takeTriggers() {
     StatementTriggers taken = triggers();
@@ -120,13 +128,13 @@ public final class ReferenceEvents implements AutoCloseable {
   }
 
   /// The group to which such events are added.
-  KeyEvents group(long keyOid, Kind kind, List<SqlType> types, ExecutionContext context) {
+  KeyEvents group(long keyOid, Kind kind, List<SqlType> types, Workspace workspace) {
     if (currentPart != null) {
-      return currentPart.group(keyOid, kind, types, context);
+      return currentPart.group(keyOid, kind, types, workspace);
     }
     KeyEvents group = find(keyOid, kind, types);
     if (group == null) {
-      group = new KeyEvents(keyOid, kind, types, context);
+      group = new KeyEvents(keyOid, kind, types, workspace);
       groups.add(group);
     }
     return group;
@@ -155,7 +163,7 @@ public final class ReferenceEvents implements AutoCloseable {
 
   /// Adds the same events, which stay with their holder.
   public void addCopy(KeyEvents events) {
-    group(events.keyOid(), events.kind(), events.types(), events.context()).addAll(events);
+    group(events.keyOid(), events.kind(), events.types(), events.workspace()).addAll(events);
   }
 
   /// Moves all events here.

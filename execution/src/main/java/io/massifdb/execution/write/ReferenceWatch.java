@@ -1,5 +1,8 @@
 package io.massifdb.execution.write;
 
+import java.util.HashSet;
+import java.util.Set;
+import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
@@ -103,7 +106,7 @@ final class ReferenceWatch {
         values.add(row[ordinal]);
       }
     }
-    context.references().group(keyOid, kind, types, context).add(values.toArray());
+    context.references().group(keyOid, kind, types, context.workspace()).add(values.toArray());
   }
 
   private static boolean same(
@@ -158,7 +161,7 @@ final class ReferenceWatch {
       for (ReferenceCheck check : checks) {
         if (!defersParents(check)) {
           parents.addAll(
-              parents(
+              ParentKeys.of(
                       locked(check, rows, unchanged.apply(check), /* waits= */ false),
                       rows,
                       unchanged.apply(check),
@@ -184,7 +187,7 @@ final class ReferenceWatch {
 
   private static boolean refers(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
     for (int i = 0; i < rows.size(); i++) {
-      if (nulls(check, rows, i) == 0 && !unchanged.test(i)) {
+      if (ParentKeys.nulls(check, rows, i) == 0 && !unchanged.test(i)) {
         return true;
       }
     }
@@ -193,9 +196,9 @@ final class ReferenceWatch {
 
   private void check(ReferenceCheck planned, Batch rows, IntPredicate unchanged) {
     ReferenceCheck check = locked(planned, rows, unchanged, /* waits= */ true);
-    ReferencedPartitions.keep(table, check, rows, unchanged, context);
+    keepPartitions(check, rows, unchanged);
     for (int i = 0; check.matchFull() && i < rows.size(); i++) {
-      int nulls = nulls(check, rows, i);
+      int nulls = ParentKeys.nulls(check, rows, i);
       if (nulls > 0 && nulls < check.columns().size() && !unchanged.test(i)) {
         if (!isCheckedLater(check)) {
           throw mixed(check);
@@ -207,7 +210,7 @@ final class ReferenceWatch {
       }
     }
     Map<Key, Integer> wanted =
-        parents(check, rows, unchanged, context.evaluation(), row -> missing(check, rows, row));
+        ParentKeys.of(check, rows, unchanged, context.evaluation(), row -> missing(check, rows, row));
     if (defersParents(check)) {
       context.data().withChecks(() -> wanted.values().forEach(row -> missing(check, rows, row)));
     } else if (!wanted.isEmpty()) {
@@ -219,43 +222,30 @@ final class ReferenceWatch {
     }
   }
 
-  /// The keys that the rows refer to, in order, each with the first such row.
-  static Map<Key, Integer> parents(
-      ReferenceCheck check, Batch rows, IntPredicate unchanged, EvaluationContext evaluation) {
-    return parents(check, rows, unchanged, evaluation, _ -> {});
-  }
-
-  /// @param hopeless gets the rows whose reference equals no value of the referenced type
-  static Map<Key, Integer> parents(
-      ReferenceCheck check,
-      Batch rows,
-      IntPredicate unchanged,
-      EvaluationContext evaluation,
-      IntConsumer hopeless) {
-    Vector[] values = new Expressions(check.values()).evaluate(rows, evaluation);
-    Map<Key, Integer> wanted = new TreeMap<>();
+  /// Makes new references and DETACH CONCURRENTLY exclude each other, partition by partition. Fails
+  /// with 23503 for a row that refers into a partition which has left since the plan was made.
+  private void keepPartitions(ReferenceCheck check, Batch rows, IntPredicate unchanged) {
+    PartitionedKey partitions = check.partitions();
+    if (partitions == null) {
+      return;
+    }
+    Vector[] values = new Expressions(check.values()).evaluate(rows, context.evaluation());
+    Set<Long> kept = new HashSet<>();
     for (int i = 0; i < rows.size(); i++) {
-      if (!unchanged.test(i) && nulls(check, rows, i) == 0) {
-        List<@Nullable Object> key = new ArrayList<>();
-        for (Vector value : values) {
-          key.add(value.get(rows.row(i)));
-        }
-        if (key.contains(null)) {
-          hopeless.accept(i);
-        } else {
-          wanted.putIfAbsent(check.keyOf(key), i);
+      if (unchanged.test(i)) {
+        continue;
+      }
+      List<@Nullable Object> key = new ArrayList<>();
+      for (Vector value : values) {
+        key.add(value.get(rows.row(i)));
+      }
+      if (!key.contains(null)) {
+        long leaf = partitions.tableOf(key);
+        if (kept.add(leaf) && !context.partitions().keepAttached(leaf, check.parent().tableId())) {
+          throw violation(check, rows, i);
         }
       }
     }
-    return wanted;
-  }
-
-  private static int nulls(ReferenceCheck check, Batch rows, int row) {
-    int nulls = 0;
-    for (int ordinal : check.columns()) {
-      nulls += rows.column(ordinal).isNull(rows.row(row)) ? 1 : 0;
-    }
-    return nulls;
   }
 
   private boolean defersParents(ReferenceCheck check) {
@@ -272,21 +262,17 @@ final class ReferenceWatch {
       note(check.keyOid(), Kind.MISSING, check.columns(), new RowWrites(rows).row(row));
       return;
     }
-    List<Object> values = new ArrayList<>();
-    for (int ordinal : check.columns()) {
-      values.add(Objects.requireNonNull(rows.get(row, ordinal)));
-    }
-    throw violation(table, check, values, context.evaluation());
+    throw violation(check, rows, row);
   }
 
-  static SqlException violation(
-      TableLayout table, ReferenceCheck check, List<Object> values, EvaluationContext evaluation) {
+  private SqlException violation(ReferenceCheck check, Batch rows, int row) {
     List<String> names = new ArrayList<>();
     List<String> texts = new ArrayList<>();
-    for (int i = 0; i < values.size(); i++) {
-      TableColumn column = table.columns().get(check.columns().get(i));
+    for (int ordinal : check.columns()) {
+      TableColumn column = table.columns().get(ordinal);
       names.add(column.name());
-      texts.add(text(values.get(i), column.type(), evaluation));
+      Object value = Objects.requireNonNull(rows.get(row, ordinal));
+      texts.add(TextFormat.format(value, column.type(), context.evaluation()));
     }
     return new SqlException(
             SqlState.FOREIGN_KEY_VIOLATION,
@@ -299,10 +285,6 @@ final class ReferenceWatch {
             ShownValues.ofAbsentKey(
                 table.tableId(), table.shown(check.columns()).columnIds(), check.parentName()))
         .withSubject(new Subject(table.schemaName(), table.name(), null, check.name()));
-  }
-
-  private static String text(Object value, SqlType type, EvaluationContext evaluation) {
-    return TextFormat.format(value, type, evaluation);
   }
 
   private SqlException mixed(ReferenceCheck check) {

@@ -1,9 +1,10 @@
 package io.massifdb.execution.write;
 
+import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.Executor;
+
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.Expression;
@@ -27,22 +28,30 @@ import org.jspecify.annotations.Nullable;
 
 /// Policies, NOT NULL and CHECK on new table rows, in this order.
 public final class RowConstraints {
+  /// Runs the sub-query of a check. The executor does so, and it stands above the operators.
+  public interface Queries {
+    /// Whether the query finds a row, given the rows that it reads under that name.
+    boolean findsRow(PhysicalPlan query, ExecutionContext context, String name, RowSpool rows);
+  }
+
   private static final int VALUE_CHARACTERS_MAX = 64;
 
   private final TableLayout table;
   private final List<RowCheck> checks;
   private final List<CompiledExpression> conditions = new ArrayList<>();
+  private final Queries queries;
   private final ExecutionContext execution;
   private final EvaluationContext context;
 
-  public RowConstraints(TableLayout table, List<RowCheck> checks, ExecutionContext context) {
-    this(table, checks, CheckKind.POLICY_AFTER_CONFLICT, context);
+  public RowConstraints(TableLayout table, List<RowCheck> checks, Queries queries, ExecutionContext context) {
+    this(table, checks, CheckKind.POLICY_AFTER_CONFLICT, queries, context);
   }
 
   private RowConstraints(
-      TableLayout table, List<RowCheck> all, CheckKind others, ExecutionContext execution) {
+      TableLayout table, List<RowCheck> all, CheckKind others, Queries queries, ExecutionContext execution) {
     this.table = table;
     this.checks = Each.filter(all, it -> it.kind() != others);
+    this.queries = queries;
     this.execution = execution;
     this.context = execution.evaluation();
     for (RowCheck check : checks) {
@@ -52,8 +61,8 @@ public final class RowConstraints {
 
   /// For the rows that ON CONFLICT DO UPDATE makes.
   static RowConstraints afterConflict(
-      TableLayout table, List<RowCheck> checks, ExecutionContext context) {
-    return new RowConstraints(table, checks, CheckKind.POLICY, context);
+      TableLayout table, List<RowCheck> checks, Queries queries, ExecutionContext context) {
+    return new RowConstraints(table, checks, CheckKind.POLICY, queries, context);
   }
 
   /// @param rows new table rows
@@ -94,14 +103,14 @@ public final class RowConstraints {
   }
 
   private boolean findsRow(RowCheck.Query query, Batch rows) {
-    try (RowSpool spool = new RowSpool(Each.map(query.row(), Expression::type), execution)) {
+    try (RowSpool spool = new RowSpool(Each.map(query.row(), Expression::type), execution.workspace())) {
       spool.append(
           new Batch(
               rows.rowCount(),
               new Expressions(query.row()).evaluate(rows, context),
               rows.selection(),
               rows.size()));
-      return Executor.findsRow(query.plan(), execution, RowCheck.Query.ROWS, spool);
+      return queries.findsRow(query.plan(), execution, RowCheck.Query.ROWS, spool);
     }
   }
 

@@ -190,7 +190,7 @@ public final class StepsOperator implements MutationOperator {
   }
 
   private RowSpool drain(Operator operator, PhysicalPlan source, StepRows into) {
-    RowSpool rows = new RowSpool(source.types(), context);
+    RowSpool rows = new RowSpool(source.types(), context.workspace());
     into.set(rows);
     enter(into);
     rows.drain(operator);

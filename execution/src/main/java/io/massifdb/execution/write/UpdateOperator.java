@@ -33,13 +33,13 @@ public final class UpdateOperator extends WritingOperator {
   private final StaleRows stale;
   private final boolean findsKeyChanges;
 
-  public UpdateOperator(Update plan, Operator input, TargetRows targets, ExecutionContext context) {
+  public UpdateOperator(Update plan, Operator input, TargetRows targets, RowConstraints.Queries queries, ExecutionContext context) {
     super(plan, input, plan.returning(), context);
     this.stale = new StaleRows(table, context);
     this.targets = targets;
     checkAtEndIfTriggered(plan.references());
     this.row = new Expressions(plan.row(), context.parts());
-    this.constraints = new RowConstraints(table, postponeViewChecks(plan.checks()), context);
+    this.constraints = new RowConstraints(table, postponeViewChecks(plan.checks(), queries), queries, context);
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
@@ -116,7 +116,7 @@ public final class UpdateOperator extends WritingOperator {
     // All old keys go before a new one comes, and references are checked after the last write.
     List<SqlType> types = new ArrayList<>(tableTypes());
     types.addAll(rows.types());
-    try (RowSpool pairs = new RowSpool(types, context)) {
+    try (RowSpool pairs = new RowSpool(types, context.workspace())) {
       if (triggers.fireBeforeRows()) {
         targets.forEach(rows, "updated", old -> updateOneByOne(old, rows.types(), pairs));
       } else {

@@ -60,7 +60,7 @@ abstract class WritingOperator implements MutationOperator {
         plan.duties().triggers().isEmpty() && !rowByRow
             ? context
             : context.withData(context.data().checkingAtOnce());
-    this.triggers = new WriteTriggers(table, plan.duties(), context);
+    this.triggers = context.references().armTriggers(table, plan.duties(), context.workspace());
   }
 
   /// Writes what the input rows ask for.
@@ -75,12 +75,12 @@ abstract class WritingOperator implements MutationOperator {
 
   /// Returns the checks to make before a row is written. A function in the CHECK OPTION of a view
   /// sees the row itself, so [#returnRows] makes those checks.
-  final List<RowCheck> postponeViewChecks(List<RowCheck> checks) {
+  final List<RowCheck> postponeViewChecks(List<RowCheck> checks, RowConstraints.Queries queries) {
     if (!rowByRow) {
       return checks;
     }
     checksAfterWrite =
-        new RowConstraints(table, Each.filter(checks, it -> it.kind() == CheckKind.VIEW), context);
+        new RowConstraints(table, Each.filter(checks, it -> it.kind() == CheckKind.VIEW), queries, context);
     return Each.filter(checks, it -> it.kind() != CheckKind.VIEW);
   }
 
@@ -168,7 +168,7 @@ abstract class WritingOperator implements MutationOperator {
     while (batch == null && !done) {
       discardResults();
       if (returning != null) {
-        results = new RowSpool(Each.map(returning, Expression::type), context);
+        results = new RowSpool(Each.map(returning, Expression::type), context.workspace());
       }
       context
           .references()
@@ -185,7 +185,7 @@ abstract class WritingOperator implements MutationOperator {
     triggers.begin();
     DataAccess.Claims sinceInput = findsKeyChanges() ? context.data().claims() : null;
     for (boolean current = false; !current; ) {
-      try (RowSpool rows = new RowSpool(inputTypes, context)) {
+      try (RowSpool rows = new RowSpool(inputTypes, context.workspace())) {
         rows.drain(input);
         current = sinceInput == null || rows.isOnDisk() || keyChanges(rows).lock(sinceInput);
         if (current) {
@@ -214,7 +214,7 @@ abstract class WritingOperator implements MutationOperator {
     }
     for (Batch row = input.next(); row != null; row = input.next()) {
       context.evaluation().checkCancelled();
-      try (RowSpool one = new RowSpool(inputTypes, context)) {
+      try (RowSpool one = new RowSpool(inputTypes, context.workspace())) {
         one.append(row);
         write(one);
       }

@@ -122,7 +122,7 @@ public final class PlanExecutor {
   }
 
   public RowSpool spool(List<SqlType> types) {
-    return new RowSpool(types, context(null, evaluation(List.of()), null, false));
+    return new RowSpool(types, context(null, evaluation(List.of()), null, false).workspace());
   }
 
   public BulkLoads bulk() {

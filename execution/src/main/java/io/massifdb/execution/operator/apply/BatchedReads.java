@@ -2,7 +2,7 @@ package io.massifdb.execution.operator.apply;
 
 import io.massifdb.execution.DataAccess;
 import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
@@ -220,7 +220,7 @@ public final class BatchedReads extends SubQueryAccess {
   }
 
   @Override
-  public @Nullable FlowSet flows(KeySpans spans) {
+  public @Nullable FlowTargets flows(KeySpans spans) {
     return data.flows(spans);
   }
 

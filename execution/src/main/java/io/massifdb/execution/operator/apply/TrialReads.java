@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.apply;
 
 import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.flow.FlowSet;
+import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
@@ -54,7 +54,7 @@ final class TrialReads extends SubQueryAccess {
 
   /// A scan that is worth flows is worth its round trip.
   @Override
-  public @Nullable FlowSet flows(KeySpans spans) {
+  public @Nullable FlowTargets flows(KeySpans spans) {
     throw new TrialEnded();
   }
 }

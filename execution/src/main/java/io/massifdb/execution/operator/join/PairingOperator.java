@@ -77,7 +77,7 @@ abstract class PairingOperator implements Operator {
 
   @Override
   public void open() {
-    openWith(RowStore.drain(rightInput, rightTypes, context));
+    openWith(RowStore.drain(rightInput, rightTypes, context.memory(), context.evaluation()));
   }
 
   /// Opens with the right rows, which are this operator's from now on.
