@@ -1,8 +1,9 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.spill.RowSpool;
-import io.massifdb.execution.write.KeyEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.Map;

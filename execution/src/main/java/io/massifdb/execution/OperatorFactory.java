@@ -1,33 +1,34 @@
 package io.massifdb.execution;
 
-import io.massifdb.execution.operator.OperatorBuilder;
-import io.massifdb.execution.flow.BroadcastOperator;
-import io.massifdb.execution.flow.GatherOperator;
-import io.massifdb.execution.flow.ShuffledGatherOperator;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.AppendOperator;
 import io.massifdb.execution.operator.ChosenPartitions;
 import io.massifdb.execution.operator.ComputeOperator;
-import io.massifdb.execution.operator.CteRows;
 import io.massifdb.execution.operator.FunctionScanOperator;
 import io.massifdb.execution.operator.GivenRows;
-import io.massifdb.execution.operator.LimitOperator;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.OperatorBuilder;
 import io.massifdb.execution.operator.ProjectSetOperator;
-import io.massifdb.execution.operator.RecursionOperator;
 import io.massifdb.execution.operator.ScopedEvaluation;
-import io.massifdb.execution.operator.SetDifferenceOperator;
 import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.operator.ValuesOperator;
-import io.massifdb.execution.operator.WithCtesOperator;
-import io.massifdb.execution.operator.WorkingTableOperator;
 import io.massifdb.execution.operator.aggregate.AggregateOperator;
 import io.massifdb.execution.operator.aggregate.DistinctOperator;
 import io.massifdb.execution.operator.aggregate.PartialAggregateOperator;
+import io.massifdb.execution.operator.aggregate.SetDifferenceOperator;
 import io.massifdb.execution.operator.apply.ApplyOperator;
 import io.massifdb.execution.operator.apply.BatchedReads;
 import io.massifdb.execution.operator.apply.OuterRow;
 import io.massifdb.execution.operator.apply.StreamingApplyOperator;
 import io.massifdb.execution.operator.apply.TrialEnded;
+import io.massifdb.execution.operator.cte.CteRows;
+import io.massifdb.execution.operator.cte.RecursionOperator;
+import io.massifdb.execution.operator.cte.WithCtesOperator;
+import io.massifdb.execution.operator.cte.WorkingTableOperator;
+import io.massifdb.execution.operator.gather.BroadcastOperator;
+import io.massifdb.execution.operator.gather.GatherOperator;
+import io.massifdb.execution.operator.gather.ShuffledGatherOperator;
 import io.massifdb.execution.operator.join.LookupJoinOperator;
 import io.massifdb.execution.operator.join.MergeJoinOperator;
 import io.massifdb.execution.operator.join.NestedLoopJoinOperator;
@@ -41,6 +42,7 @@ import io.massifdb.execution.operator.scan.Retester;
 import io.massifdb.execution.operator.scan.ScanOperator;
 import io.massifdb.execution.operator.scan.SystemTableOperator;
 import io.massifdb.execution.operator.sort.IncrementalOperator;
+import io.massifdb.execution.operator.sort.LimitOperator;
 import io.massifdb.execution.operator.sort.MergeAppendOperator;
 import io.massifdb.execution.operator.sort.SortOperator;
 import io.massifdb.execution.operator.sort.TopNOperator;
@@ -51,13 +53,13 @@ import io.massifdb.execution.write.ConflictUpdate;
 import io.massifdb.execution.write.DeleteOperator;
 import io.massifdb.execution.write.InsertOperator;
 import io.massifdb.execution.write.InsteadOfOperator;
-import io.massifdb.execution.write.LeafWriters;
-import io.massifdb.execution.write.MergeOperator;
-import io.massifdb.execution.write.PartitionedWriteOperator;
-import io.massifdb.execution.write.StepRows;
-import io.massifdb.execution.write.StepsOperator;
 import io.massifdb.execution.write.TargetRows;
 import io.massifdb.execution.write.UpdateOperator;
+import io.massifdb.execution.write.partition.LeafWriters;
+import io.massifdb.execution.write.partition.PartitionedWriteOperator;
+import io.massifdb.execution.write.step.MergeOperator;
+import io.massifdb.execution.write.step.StepRows;
+import io.massifdb.execution.write.step.StepsOperator;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Conflict;
@@ -233,7 +235,8 @@ public final class OperatorFactory implements OperatorBuilder {
           InsteadOfOperator.of(change, create(change.input()), Executor::findsRow, context);
       case Insert insert -> insert(insert);
       case Update update ->
-          new UpdateOperator(update, create(update.input()), targets(update), Executor::findsRow, context);
+          new UpdateOperator(
+              update, create(update.input()), targets(update), Executor::findsRow, context);
       case Delete delete ->
           new DeleteOperator(delete, create(delete.input()), targets(delete), context);
     };
@@ -331,7 +334,8 @@ public final class OperatorFactory implements OperatorBuilder {
     if (update != null) {
       changed.track(plan.table());
     }
-    return new InsertOperator(plan, create(plan.input()), update, changed, Executor::findsRow, context);
+    return new InsertOperator(
+        plan, create(plan.input()), update, changed, Executor::findsRow, context);
   }
 
   private Operator partitionedWrite(PhysicalPlan.PartitionedWrite plan) {
@@ -388,7 +392,8 @@ public final class OperatorFactory implements OperatorBuilder {
     Operator whole = create(plan.input());
     return plan.stages().getLast() instanceof PhysicalPlan.Shuffle
         ? new ShuffledGatherOperator(plan, whole, broadcastOf, context)
-        : new GatherOperator(plan, whole, nodes.stream().map(broadcastOf).toList(), OperatorFactory::new, context);
+        : new GatherOperator(
+            plan, whole, nodes.stream().map(broadcastOf).toList(), OperatorFactory::new, context);
   }
 
   private @Nullable ConflictUpdate onConflict(Insert insert) {

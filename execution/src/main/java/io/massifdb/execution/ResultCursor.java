@@ -1,12 +1,13 @@
 package io.massifdb.execution;
 
 import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.profile.MeasuredOperator;
+import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.MutationOperator;
-import io.massifdb.execution.write.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;

@@ -1,9 +1,9 @@
 /**
  * Runs a physical plan in a transaction.
  *
- * <p>{@link Executor} takes a plan and an {@link ExecutionContext}, and returns a {@link
+ * <p>{@link Executor} takes a plan and an {@code ExecutionContext}, and returns a {@link
  * ResultCursor}. {@link OperatorFactory} makes one operator per plan node; each pulls batches from
- * its inputs. Operators reach the data only through {@link DataAccess}, which tests implement with
+ * its inputs. Operators reach the data only through {@code DataAccess}, which tests implement with
  * a sorted map. One thread at a time uses a cursor, and the caller closes it.
  *
  * <p>An operator reserves what it holds from the query's memory budget, and spills to disk or fails

@@ -1,5 +1,6 @@
 package io.massifdb.execution;
 
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.SqlFailures;
 import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.Key;

@@ -2,8 +2,9 @@ package io.massifdb.execution.bulk;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.spill.EntrySorter;
+import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;

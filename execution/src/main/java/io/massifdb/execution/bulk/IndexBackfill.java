@@ -2,10 +2,10 @@ package io.massifdb.execution.bulk;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.write.DuplicateKeys;
-import io.massifdb.execution.write.Exclusion;
-import io.massifdb.execution.write.IndexValues;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.write.row.DuplicateKeys;
+import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Key;

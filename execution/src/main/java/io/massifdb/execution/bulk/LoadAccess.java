@@ -1,7 +1,7 @@
 package io.massifdb.execution.bulk;
 
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.journal.Journal;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.Journal;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;

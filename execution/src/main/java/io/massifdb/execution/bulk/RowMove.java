@@ -3,8 +3,8 @@ package io.massifdb.execution.bulk;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.KeySpans;

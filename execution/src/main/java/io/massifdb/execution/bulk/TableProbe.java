@@ -2,8 +2,8 @@ package io.massifdb.execution.bulk;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.Transaction;

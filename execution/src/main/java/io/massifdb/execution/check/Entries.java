@@ -1,7 +1,7 @@
 package io.massifdb.execution.check;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.admission.Work;

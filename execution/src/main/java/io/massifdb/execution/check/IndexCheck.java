@@ -4,12 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.bulk.BulkServices;
-import io.massifdb.execution.bulk.EntrySorter;
 import io.massifdb.execution.check.Problem.Kind;
-import io.massifdb.execution.write.Exclusion;
-import io.massifdb.execution.write.IndexValues;
+import io.massifdb.execution.spill.EntrySorter;
+import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.execution.write.row.IndexValues;
+import io.massifdb.execution.write.row.RowText;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.feed;
 
-import io.massifdb.execution.bulk.EntrySorter;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;

@@ -3,8 +3,9 @@ package io.massifdb.execution.flow;
 import io.massifdb.txnlayer.Transaction;
 import java.util.concurrent.CompletableFuture;
 
-/// A part of a plan that this node runs for a gateway. [#run] has a thread of its own, and the other
-/// methods are thread-safe. The subclass stands above the operators, since those start flows too.
+/// A part of a plan that this node runs for a gateway. [#run] has a thread of its own, and the
+/// other methods are thread-safe. The subclass stands above the operators, since those start flows
+/// too.
 public abstract class Flow {
   /// Creates the flow for a request. The flow reads through the given transaction.
   public interface Factory {

@@ -1,10 +1,10 @@
 package io.massifdb.execution.flow;
 
 /// A flow whose rows are needed has failed or cannot be reached.
-final class FlowFailedException extends RuntimeException {
+public final class FlowFailedException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  FlowFailedException(FlowRequest.Address flow) {
+  public FlowFailedException(FlowRequest.Address flow) {
     super("a flow on node " + flow.node().value() + " has failed");
   }
 }

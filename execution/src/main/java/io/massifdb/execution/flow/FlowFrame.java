@@ -10,7 +10,7 @@ public record FlowFrame(
     List<byte[]> batches, boolean last, List<Effort> efforts, long lockWaitNanos) {
   public record Effort(long rows, long nanosToFirst, long nanos, long spilledBytes) {}
 
-  long bytes() {
+  public long bytes() {
     return batches.stream().mapToLong(batch -> batch.length).sum();
   }
 }

@@ -12,30 +12,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What a gateway, or a flow that reads its rows, says to a flow.
-record FlowRequest(Id flow, Action action) {
+public record FlowRequest(Id flow, Action action) {
   /// Unique in the cluster and for ever, as transactions are.
-  record Id(TransactionId transaction, long number) {}
+  public record Id(TransactionId transaction, long number) {}
 
   /// Where a flow runs.
-  record Address(NodeId node, Id id) {}
+  public record Address(NodeId node, Id id) {}
 
   /// The place of a flow in the shuffles of its query.
   ///
   /// @param partitions so many its rows go to; 0 = they go to the gateway
   /// @param partition what it takes of each input
   /// @param inputs for each shuffle that it reads, the flows that feed it
-  record Wiring(int partitions, int partition, List<List<Address>> inputs) {
-    static final int PARTITIONS_MAX = 16;
-    static final Wiring NONE = new Wiring(0, 0, List.of());
+  public record Wiring(int partitions, int partition, List<List<Address>> inputs) {
+    public static final int PARTITIONS_MAX = 16;
+    public static final Wiring NONE = new Wiring(0, 0, List.of());
 
-    Wiring {
+    public Wiring {
       if (partitions < 0 || partitions > PARTITIONS_MAX) {
         throw new IllegalArgumentException(partitions + " partitions");
       }
     }
   }
 
-  sealed interface Action {}
+  public sealed interface Action {}
 
   /// Starts it.
   ///
@@ -43,7 +43,7 @@ record FlowRequest(Id flow, Action action) {
   /// @param creditBytes it stops when so many wait to be pulled
   /// @param operatorBytes with `limitBytes` its [MemoryBudget]
 
-  record Open(
+  public record Open(
       Timestamp snapshot,
       byte[] fragment,
       @Nullable KeySpans spans,
@@ -60,13 +60,13 @@ record FlowRequest(Id flow, Action action) {
   /// Asks for the [FlowFrame] of this number, from 0 on; taking it gives the credit back.
   ///
   /// @param partition of a shuffle, or [#FOR_GATEWAY]
-  record Pull(int partition, int frame) implements Action {
-    static final int FOR_GATEWAY = -1;
+  public record Pull(int partition, int frame) implements Action {
+    public static final int FOR_GATEWAY = -1;
   }
 
   /// Its turn will come.
-  record Keep() implements Action {}
+  public record Keep() implements Action {}
 
   /// Nobody wants more.
-  record Close() implements Action {}
+  public record Close() implements Action {}
 }

@@ -1,8 +1,5 @@
 package io.massifdb.execution.flow;
 
-import io.massifdb.execution.memory.MemoryPool;
-import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;
@@ -56,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class Flows implements AutoCloseable {
 
   /// Either side shows so often that it is alive.
-  static final Duration BEAT = Duration.ofMillis(500);
+  public static final Duration BEAT = Duration.ofMillis(500);
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration LOOK_FOR_CANCEL = Duration.ofMillis(20);
@@ -137,22 +134,22 @@ public final class Flows implements AutoCloseable {
     return transport.self();
   }
 
-  Clock clock() {
+  public Clock clock() {
     return clock;
   }
 
-  FlowRequest.Id newId(TransactionId transaction) {
+  public FlowRequest.Id newId(TransactionId transaction) {
     return new FlowRequest.Id(transaction, numbers.incrementAndGet());
   }
 
   /// For all requests but pulls; may be lost.
-  void tell(NodeId node, FlowRequest request) {
+  public void tell(NodeId node, FlowRequest request) {
     // A mere message would be dropped behind a large one.
     var _ = call(node, request);
   }
 
   /// As [#tell]; completes normally when the node has heard it.
-  CompletableFuture<?> call(NodeId node, FlowRequest request) {
+  public CompletableFuture<?> call(NodeId node, FlowRequest request) {
     if (node.equals(self())) {
       hear(node, request);
       return CompletableFuture.completedFuture(true);
@@ -161,7 +158,7 @@ public final class Flows implements AutoCloseable {
   }
 
   /// Returns when the future is done, and throws when the statement is to end.
-  void await(CompletableFuture<?> future, EvaluationContext statement) {
+  public void await(CompletableFuture<?> future, EvaluationContext statement) {
     try {
       do {
         statement.checkCancelled();
@@ -172,7 +169,8 @@ public final class Flows implements AutoCloseable {
     }
   }
 
-  CompletableFuture<FlowFrame> pull(NodeId node, FlowRequest.Id flow, FlowRequest.Pull pull) {
+  public CompletableFuture<FlowFrame> pull(
+      NodeId node, FlowRequest.Id flow, FlowRequest.Pull pull) {
     return node.equals(self())
         ? pullHere(flow, pull)
         : transport
@@ -233,7 +231,8 @@ public final class Flows implements AutoCloseable {
 
   private void open(NodeId gateway, FlowRequest.Id id, FlowRequest.Open task) {
     Flow flow =
-        factory.create(task,
+        factory.create(
+            task,
             transactions.borrow(
                 new TransactionHeader(id.transaction(), null, gateway, task.snapshot())));
     flow.heardNanos = clock.monotonicNanos();

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Pulls from several flows at once, and gives their frames as they come. It holds one frame of
 /// each at most. Confined to one thread.
-final class Inflow {
+public final class Inflow {
   /// @param source the place of the flow among the sources
-  record Arrival(int source, FlowFrame frame) {}
+  public record Arrival(int source, FlowFrame frame) {}
 
   private record Pending(int source, int number, CompletableFuture<FlowFrame> frame) {}
 
@@ -23,7 +23,7 @@ final class Inflow {
   /// The oldest first, so that each source gets its turn.
   private final List<Pending> pending = new ArrayList<>();
 
-  Inflow(
+  public Inflow(
       Flows flows, List<FlowRequest.Address> sources, int partition, EvaluationContext evaluation) {
     this.flows = flows;
     this.sources = sources;
@@ -37,7 +37,7 @@ final class Inflow {
   /// Null after the last frame of every source.
   ///
   /// @throws FlowFailedException when one of them will not deliver all its rows
-  @Nullable Arrival next() {
+  public @Nullable Arrival next() {
     if (pending.isEmpty()) {
       return null;
     }

@@ -1,4 +1,4 @@
-/** Runs a {@link Fragment} of a plan on the nodes of its ranges, and gathers the rows. */
+/// The protocol by which nodes start flows on each other and pull their rows. Start with [Flows].
 @NullMarked
 package io.massifdb.execution.flow;
 

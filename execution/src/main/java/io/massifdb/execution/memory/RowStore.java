@@ -1,8 +1,7 @@
 package io.massifdb.execution.memory;
 
-import io.massifdb.expression.eval.EvaluationContext;
-
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
@@ -29,7 +28,8 @@ public final class RowStore implements AutoCloseable {
   }
 
   /// Everything that the operator delivers; opens and closes it.
-  public static RowStore drain(Operator input, List<SqlType> types, MemoryBudget memory, EvaluationContext evaluation) {
+  public static RowStore drain(
+      Operator input, List<SqlType> types, MemoryBudget memory, EvaluationContext evaluation) {
     RowStore store = new RowStore(types, memory);
     try (input) {
       input.open();

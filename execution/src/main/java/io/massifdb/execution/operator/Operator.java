@@ -1,6 +1,5 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.execution.operator.join.Restrictable;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.KeyFilter;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.massifdb.execution.profile;
 
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.planner.plan.PhysicalPlan;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.massifdb.execution.profile;
 
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.planner.explain.NodeRun;

@@ -1,10 +1,10 @@
 package io.massifdb.execution.trigger;
 
-import io.massifdb.execution.spill.Workspace;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.trigger;
 
-import io.massifdb.execution.spill.Workspace;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.execution.spill.Workspace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.massifdb.execution.trigger;
 
-import io.massifdb.execution.spill.Workspace;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import java.util.List;

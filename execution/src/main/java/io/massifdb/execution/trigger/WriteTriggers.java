@@ -1,10 +1,8 @@
 package io.massifdb.execution.trigger;
 
-import io.massifdb.execution.spill.Workspace;
-import java.util.function.Supplier;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
-
+import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.Casts;
@@ -15,6 +13,7 @@ import io.massifdb.planner.plan.WriteDuties.PlannedTrigger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The triggers of one operator that writes. Rows are table rows; functions get their visible
@@ -31,7 +30,12 @@ public final class WriteTriggers {
   /// All operators of a statement are made before the first one runs.
   ///
   /// @param statement called only if a trigger is armed, so other statements need no such object
-  public WriteTriggers(TableLayout table, WriteDuties duties, TriggerSession session, Supplier<StatementTriggers> statement, Workspace workspace) {
+  public WriteTriggers(
+      TableLayout table,
+      WriteDuties duties,
+      TriggerSession session,
+      Supplier<StatementTriggers> statement,
+      Workspace workspace) {
     this.table = table;
     this.session = session;
     this.statement = statement;
@@ -85,10 +89,9 @@ public final class WriteTriggers {
           && each.holds(oldRow, present)) {
         workspace.evaluation().checkCancelled();
         RecordValue result =
-            session
-                .call(
-                    new TriggerCall(
-                        each.site, record(oldRow), deletes ? null : record(present), List.of()));
+            session.call(
+                new TriggerCall(
+                    each.site, record(oldRow), deletes ? null : record(present), List.of()));
         if (result == null) {
           return null;
         }
@@ -114,7 +117,8 @@ public final class WriteTriggers {
       if (each.site.event() == event
           && each.is(Trigger.Time.AFTER, true)
           && each.holds(oldRow, newRow)) {
-        statement.get()
+        statement
+            .get()
             .add(new TriggerCall(each.site, record(oldRow), record(newRow), List.of()), workspace);
       }
     }

@@ -1,7 +1,7 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.spill.KeySet;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.kvapi.Key;
@@ -82,7 +82,7 @@ public final class ChangedRows implements AutoCloseable {
             .array());
   }
 
-  boolean contains(TableLayout table, @Nullable Object[] row) {
+  public boolean contains(TableLayout table, @Nullable Object[] row) {
     return keys != null && keys.contains(table.primary().key(row));
   }
 

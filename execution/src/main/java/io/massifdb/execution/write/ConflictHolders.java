@@ -2,7 +2,7 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// The table rows that hold the arbiter keys of some proposed rows. Free keys are locked, and for
 /// DO UPDATE the holders are too. As in PostgreSQL, a row that has to wait holds none of its own
 /// keys meanwhile, nor those of later rows.
-final class ConflictHolders {
+public final class ConflictHolders {
   private final TableLayout table;
   private final List<IndexLayout> arbiters;
   private final boolean updates;
@@ -55,7 +55,7 @@ final class ConflictHolders {
 
   /// DO UPDATE locks before it knows the new row, so any assignment to a unique key counts as its
   /// change.
-  static LockStrength strength(PhysicalPlan.Insert plan) {
+  public static LockStrength strength(PhysicalPlan.Insert plan) {
     Conflict conflict = plan.conflict();
     boolean assignsKey =
         conflict != null

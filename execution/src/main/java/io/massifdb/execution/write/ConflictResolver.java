@@ -4,10 +4,17 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
+import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.execution.write.row.GeneratedColumns;
+import io.massifdb.execution.write.row.IndexValues;
+import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.RowConstraints;
+import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -57,7 +64,8 @@ final class ConflictResolver {
       ReferenceWatch references,
       ChangedRows changed,
       WriteTriggers triggers,
-      RowConstraints.Queries queries, ExecutionContext context) {
+      RowConstraints.Queries queries,
+      ExecutionContext context) {
     this.triggers = triggers;
     this.rowByRow = context.isRowByRow(plan);
     this.stale = new StaleRows(plan.table(), context);
@@ -71,7 +79,8 @@ final class ConflictResolver {
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.constraints = RowConstraints.afterConflict(table, checks, queries, context);
     List<RowCheck> ofViews = Each.filter(checks, it -> it.kind() == CheckKind.VIEW);
-    this.checkOptions = ofViews.isEmpty() ? null : new RowConstraints(table, ofViews, queries, context);
+    this.checkOptions =
+        ofViews.isEmpty() ? null : new RowConstraints(table, ofViews, queries, context);
     List<IndexLayout> arbiters =
         table.indexes().stream()
             .filter(IndexLayout::unique)

@@ -1,10 +1,14 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
+import io.massifdb.execution.write.row.IndexValues;
+import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +35,7 @@ public final class DeleteOperator extends WritingOperator {
   }
 
   @Override
-  void write(RowSpool rows) {
+  protected void write(RowSpool rows) {
     targets.forEach(
         rows, "deleted", triggers.fireBeforeRows() ? this::deleteOneByOne : this::delete);
   }

@@ -2,12 +2,18 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableColumn;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
+import io.massifdb.execution.write.row.GeneratedColumns;
+import io.massifdb.execution.write.row.IndexValues;
+import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.RowConstraints;
+import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -58,7 +64,8 @@ public final class InsertOperator extends WritingOperator {
       Operator input,
       @Nullable ConflictUpdate update,
       ChangedRows changed,
-      RowConstraints.Queries queries, ExecutionContext context) {
+      RowConstraints.Queries queries,
+      ExecutionContext context) {
     super(plan, input, plan.returning(), context);
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.plan = plan;
@@ -71,7 +78,8 @@ public final class InsertOperator extends WritingOperator {
         new RowConstraints(
             table,
             Each.filter(checks, it -> plan.conflict() == null || it.kind() != CheckKind.VIEW),
-            queries, context);
+            queries,
+            context);
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =
@@ -80,7 +88,7 @@ public final class InsertOperator extends WritingOperator {
   }
 
   @Override
-  void write(RowSpool rows) {
+  protected void write(RowSpool rows) {
     checkAtEndIfTriggered(plan.references());
     resolved.clear();
     rowsProposed = 0;
@@ -97,7 +105,8 @@ public final class InsertOperator extends WritingOperator {
       return;
     }
     // A row may refer to one that comes later.
-    try (RowSpool written = new RowSpool(resolver == null ? tableTypes() : pairTypes(), context.workspace())) {
+    try (RowSpool written =
+        new RowSpool(resolver == null ? tableTypes() : pairTypes(), context.workspace())) {
       rows.forEach(batch -> written.append(write(batch, resolver)));
       written.forEach(check);
     }
@@ -195,7 +204,7 @@ public final class InsertOperator extends WritingOperator {
   }
 
   /// Whether the input row at this place gave a row of RETURNING. Valid without BEFORE triggers.
-  boolean hasReturned(int place) {
+  public boolean hasReturned(int place) {
     return plan.conflict() == null || resolved.get(place);
   }
 

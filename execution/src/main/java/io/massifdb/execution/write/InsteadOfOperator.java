@@ -1,10 +1,12 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.write.row.RowConstraints;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -26,7 +28,8 @@ public final class InsteadOfOperator extends WritingOperator {
       Operator input,
       @Nullable List<Expression> row,
       @Nullable List<Expression> returning,
-      RowConstraints.Queries queries, ExecutionContext context) {
+      RowConstraints.Queries queries,
+      ExecutionContext context) {
     super(plan, input, returning, context);
     this.event = event;
     this.checks =
@@ -37,25 +40,32 @@ public final class InsteadOfOperator extends WritingOperator {
               case PhysicalPlan.Update update -> update.checks();
               case PhysicalPlan.Delete _, PhysicalPlan.PartitionedWrite _ -> List.of();
             },
-            queries, context);
+            queries,
+            context);
     this.newRow = row == null ? null : new Expressions(row);
   }
 
   public static InsteadOfOperator of(
-      PhysicalPlan.Mutation plan, Operator input, RowConstraints.Queries queries, ExecutionContext context) {
+      PhysicalPlan.Mutation plan,
+      Operator input,
+      RowConstraints.Queries queries,
+      ExecutionContext context) {
     return switch (plan) {
       case PhysicalPlan.Insert it ->
-          new InsteadOfOperator(it, Trigger.Event.INSERT, input, it.row(), it.returning(), queries, context);
+          new InsteadOfOperator(
+              it, Trigger.Event.INSERT, input, it.row(), it.returning(), queries, context);
       case PhysicalPlan.Update it ->
-          new InsteadOfOperator(it, Trigger.Event.UPDATE, input, it.row(), it.returning(), queries, context);
+          new InsteadOfOperator(
+              it, Trigger.Event.UPDATE, input, it.row(), it.returning(), queries, context);
       case PhysicalPlan.PartitionedWrite _ -> throw new AssertionError("a view has no partitions");
       case PhysicalPlan.Delete it ->
-          new InsteadOfOperator(it, Trigger.Event.DELETE, input, null, it.returning(), queries, context);
+          new InsteadOfOperator(
+              it, Trigger.Event.DELETE, input, null, it.returning(), queries, context);
     };
   }
 
   @Override
-  void write(RowSpool rows) {
+  protected void write(RowSpool rows) {
     rows.forEach(batch -> {
       RowWrites given = new RowWrites(batch);
       RowWrites proposed =

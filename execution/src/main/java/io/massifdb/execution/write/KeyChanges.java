@@ -1,7 +1,8 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// The rows of an UPDATE at READ COMMITTED, and which of them change a unique key. The input has
 /// locked them all FOR NO KEY UPDATE. PostgreSQL computes a row before it locks it, so it holds
 /// nothing while it waits for FOR KEY SHARE, whose holder may go on to update the row.
-final class KeyChanges {
+public final class KeyChanges {
   private final SortedMap<Integer, Key> rows = new TreeMap<>();
   private final Set<Key> leaving = new HashSet<>();
 
@@ -41,7 +42,7 @@ final class KeyChanges {
   }
 
   /// Whether the input takes the locks itself, and no sub-query relies on them too.
-  static boolean ownsLocks(PhysicalPlan input) {
+  public static boolean ownsLocks(PhysicalPlan input) {
     List<Long> tables = new ArrayList<>();
     return collectLocked(input, new HashSet<>(), tables)
         && !tables.isEmpty()
@@ -69,7 +70,7 @@ final class KeyChanges {
 
   /// @param old each starts with the table row; all calls give selections of one batch
   /// @param moves whether a row of that batch goes to another partition
-  void add(TableLayout table, Batch old, Batch updated, IntPredicate moves) {
+  public void add(TableLayout table, Batch old, Batch updated, IntPredicate moves) {
     List<Integer> columns = keyColumns(table);
     RowWrites oldRows = new RowWrites(old);
     for (int i = 0; i < old.size(); i++) {

@@ -2,7 +2,7 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RowFate;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Locks exclusively the keys that a statement takes away, so that it waits for those who hold them
 /// FOR KEY SHARE. An update has locked its row only against writers, and the check of a foreign key
 /// locks the entry of the index that it refers to.
-final class LeavingKeys {
+public final class LeavingKeys {
   private final IndexLayout primary;
   private final DataAccess data;
 
@@ -33,7 +33,7 @@ final class LeavingKeys {
 
   private final Set<Key> keys = new TreeSet<>();
 
-  LeavingKeys(TableLayout table, List<ReferencedKey> references, DataAccess data) {
+  public LeavingKeys(TableLayout table, List<ReferencedKey> references, DataAccess data) {
     this.primary = table.primary();
     this.data = data;
     this.awaited =
@@ -72,13 +72,13 @@ final class LeavingKeys {
   }
 
   /// A row that an update takes to another partition.
-  void moved(@Nullable Object[] row) {
+  public void moved(@Nullable Object[] row) {
     keys.add(primary.key(row));
     referenced.forEach(index -> addEntry(index, row));
   }
 
   /// Tells those who wait for the row, or for a key of it, that it went to another partition.
-  void noteMoved(@Nullable Object[] row) {
+  public void noteMoved(@Nullable Object[] row) {
     data.moved(primary.key(row), RowFate.Gone.TO_OTHER_PARTITION);
     for (IndexLayout index : referenced) {
       if (index.mayConflict(row)) {
@@ -102,7 +102,7 @@ final class LeavingKeys {
   }
 
   /// One round for the rows since the last call.
-  void lock() {
+  public void lock() {
     if (!keys.isEmpty()) {
       var _ = data.check(List.copyOf(keys), Locking.EXCLUSIVE);
       keys.clear();

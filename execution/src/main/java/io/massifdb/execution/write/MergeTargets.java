@@ -1,6 +1,6 @@
 package io.massifdb.execution.write;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.sort.ExternalSort;
 import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.execution.spill.RowSpool;
@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /// Checks that a MERGE changes no row twice.
-final class MergeTargets {
+public final class MergeTargets {
   private MergeTargets() {}
 
   /// @param rows the join of source and target
-  static void requireDistinct(RowSpool rows, Once once, ExecutionContext context) {
+  public static void requireDistinct(RowSpool rows, Once once, ExecutionContext context) {
     List<Integer> columns = once.keyColumns();
     RowOrder order =
         new RowOrder(

@@ -1,7 +1,8 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.vector.Batch;

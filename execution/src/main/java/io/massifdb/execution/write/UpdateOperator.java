@@ -1,12 +1,18 @@
 package io.massifdb.execution.write;
 
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.operator.scan.PointGetOperator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
+import io.massifdb.execution.write.row.GeneratedColumns;
+import io.massifdb.execution.write.row.IndexValues;
+import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.RowConstraints;
+import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -33,13 +39,19 @@ public final class UpdateOperator extends WritingOperator {
   private final StaleRows stale;
   private final boolean findsKeyChanges;
 
-  public UpdateOperator(Update plan, Operator input, TargetRows targets, RowConstraints.Queries queries, ExecutionContext context) {
+  public UpdateOperator(
+      Update plan,
+      Operator input,
+      TargetRows targets,
+      RowConstraints.Queries queries,
+      ExecutionContext context) {
     super(plan, input, plan.returning(), context);
     this.stale = new StaleRows(table, context);
     this.targets = targets;
     checkAtEndIfTriggered(plan.references());
     this.row = new Expressions(plan.row(), context.parts());
-    this.constraints = new RowConstraints(table, postponeViewChecks(plan.checks(), queries), queries, context);
+    this.constraints =
+        new RowConstraints(table, postponeViewChecks(plan.checks(), queries), queries, context);
     this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
@@ -67,12 +79,12 @@ public final class UpdateOperator extends WritingOperator {
   }
 
   @Override
-  boolean findsKeyChanges() {
+  protected boolean findsKeyChanges() {
     return findsKeyChanges;
   }
 
   @Override
-  void findKeyChanges(Batch old, KeyChanges changes) {
+  protected void findKeyChanges(Batch old, KeyChanges changes) {
     // A generated value could fail for a row that a trigger will mend.
     changes.add(
         table,
@@ -99,7 +111,7 @@ public final class UpdateOperator extends WritingOperator {
   }
 
   @Override
-  void write(RowSpool rows) {
+  protected void write(RowSpool rows) {
     if (!rows.isOnDisk() && !triggers.fireBeforeRows()) {
       targets.forEach(
           rows,

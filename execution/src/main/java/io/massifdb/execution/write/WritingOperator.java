@@ -2,8 +2,8 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
@@ -11,6 +11,7 @@ import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
+import io.massifdb.execution.write.row.RowConstraints;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -28,10 +29,10 @@ import org.jspecify.annotations.Nullable;
 /// rows of RETURNING are delivered. The input is read to its end before the first write, unless the
 /// node works row by row. Either way it shows the tables as they were before the statement. Input
 /// and results go to disk when they are large.
-abstract class WritingOperator implements MutationOperator {
-  final TableLayout table;
-  final ExecutionContext context;
-  final WriteTriggers triggers;
+public abstract class WritingOperator implements MutationOperator {
+  protected final TableLayout table;
+  protected final ExecutionContext context;
+  protected final WriteTriggers triggers;
   final boolean rowByRow;
   private final Operator input;
   private final List<SqlType> inputTypes;
@@ -45,7 +46,7 @@ abstract class WritingOperator implements MutationOperator {
   private boolean done;
   private long affected;
 
-  WritingOperator(
+  protected WritingOperator(
       PhysicalPlan.Mutation plan,
       Operator input,
       @Nullable List<Expression> returning,
@@ -64,14 +65,14 @@ abstract class WritingOperator implements MutationOperator {
   }
 
   /// Writes what the input rows ask for.
-  abstract void write(RowSpool rows);
+  protected abstract void write(RowSpool rows);
 
   /// Whether [#findKeyChanges] is to see the input before anything is written.
-  boolean findsKeyChanges() {
+  protected boolean findsKeyChanges() {
     return false;
   }
 
-  void findKeyChanges(Batch rows, KeyChanges changes) {}
+  protected void findKeyChanges(Batch rows, KeyChanges changes) {}
 
   /// Returns the checks to make before a row is written. A function in the CHECK OPTION of a view
   /// sees the row itself, so [#returnRows] makes those checks.
@@ -80,13 +81,14 @@ abstract class WritingOperator implements MutationOperator {
       return checks;
     }
     checksAfterWrite =
-        new RowConstraints(table, Each.filter(checks, it -> it.kind() == CheckKind.VIEW), queries, context);
+        new RowConstraints(
+            table, Each.filter(checks, it -> it.kind() == CheckKind.VIEW), queries, context);
     return Each.filter(checks, it -> it.kind() != CheckKind.VIEW);
   }
 
   /// Lets a node that works row by row deliver each row as it is written. The caller must read to
   /// the end.
-  final void pauseAfterEachRow() {
+  public final void pauseAfterEachRow() {
     pauses = rowByRow && returning != null;
   }
 
@@ -98,18 +100,18 @@ abstract class WritingOperator implements MutationOperator {
     }
   }
 
-  final void count(long rows) {
+  protected final void count(long rows) {
     affected += rows;
   }
 
   /// Counts rows for the command tag and for the statistics of the table.
-  final void count(Change change, long rows) {
+  protected final void count(Change change, long rows) {
     count(rows);
     context.data().usage().written(table.tableId(), change, rows);
   }
 
   /// Adds the RETURNING row of each living row; the batch is what RETURNING's expressions see.
-  final void returnRows(Batch batch) {
+  protected final void returnRows(Batch batch) {
     if (checksAfterWrite != null && batch.size() > 0) {
       checksAfterWrite.testChecks(batch);
     }
@@ -125,11 +127,11 @@ abstract class WritingOperator implements MutationOperator {
     store.append(new Batch(batch.rowCount(), values, batch.selection(), batch.size()));
   }
 
-  final boolean returnsRows() {
+  protected final boolean returnsRows() {
     return returning != null;
   }
 
-  final List<SqlType> tableTypes() {
+  protected final List<SqlType> tableTypes() {
     return table.columns().stream().map(TableColumn::type).toList();
   }
 
@@ -141,13 +143,13 @@ abstract class WritingOperator implements MutationOperator {
   }
 
   /// A batch of one of the rows.
-  static Batch rowOf(Batch rows, int index, List<SqlType> types) {
+  protected static Batch rowOf(Batch rows, int index, List<SqlType> types) {
     BatchBuilder one = new BatchBuilder(types);
     one.append(rows.columns(), rows.row(index));
     return one.take();
   }
 
-  static Batch beside(Batch left, Batch right) {
+  protected static Batch beside(Batch left, Batch right) {
     Vector[] columns = new Vector[left.columnCount() + right.columnCount()];
     System.arraycopy(left.columns(), 0, columns, 0, left.columnCount());
     System.arraycopy(right.columns(), 0, columns, left.columnCount(), right.columnCount());

@@ -1,4 +1,5 @@
-/** INSERT, UPDATE, DELETE and MERGE: rows, index entries, constraints and conflicts. */
+/// The operators of INSERT, UPDATE and DELETE on one table or view, with ON CONFLICT. Start with
+/// [WritingOperator].
 @NullMarked
 package io.massifdb.execution.write;
 

@@ -32,7 +32,7 @@ import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.FirstCatalog;
 import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.execution.flow.Flows;
-import io.massifdb.execution.flow.FragmentFlow;
+import io.massifdb.execution.flow.worker.FragmentFlow;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
@@ -538,7 +538,9 @@ public final class Node implements ClusterService, AutoCloseable {
             seams.clock(),
             seams.scheduler(),
             admission,
-            transactions, FragmentFlow.factory(memory, spill, usage.tables()), () -> version.isActive(FormatFeature.SHUFFLES) ? addresses.hosts() : 0,
+            transactions,
+            FragmentFlow.factory(memory, spill, usage.tables()),
+            () -> version.isActive(FormatFeature.SHUFFLES) ? addresses.hosts() : 0,
             span -> SpanCuts.of(seams.engine(), span, Flows.PIECE_BYTES),
             seams.tracer()),
         admission,

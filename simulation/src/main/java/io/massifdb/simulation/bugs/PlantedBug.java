@@ -192,7 +192,7 @@ public enum PlantedBug {
   // ---- tables
   OLD_INDEX_ENTRIES_STAY(
       "an update leaves the index entries of the old row",
-      no("execution.write.RowWriter", "removeOld")),
+      no("execution.write.row.RowWriter", "removeOld")),
   UNIQUE_NOT_CHECKED(
       "an entry of a unique index is written without looking",
       no("catalog.layout.IndexLayout", "mayConflict")),

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.constraint;
 
-import io.massifdb.execution.write.KeyEvents;
-import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.execution.reference.ReferenceEvents;
 import java.util.function.Consumer;
 
 /**

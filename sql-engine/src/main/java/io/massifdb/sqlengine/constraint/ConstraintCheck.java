@@ -16,7 +16,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.check.Problem;
 import io.massifdb.execution.check.Problem.Kind;
-import io.massifdb.execution.check.RowText;
+import io.massifdb.execution.write.row.RowText;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;

@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
-import io.massifdb.execution.TransactionAccess;
-import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.ReferenceCheck;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.trigger.DeferredTriggers;
-import io.massifdb.execution.write.ReferenceEvents;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.constraint;
 import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.Names;
-import io.massifdb.execution.write.KeyEvents;
+import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.StoredRows;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.copy;
 
-import io.massifdb.execution.bulk.RejectedRows;
+import io.massifdb.execution.RejectedRows;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;

@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.copy;
 
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.bulk.BatchInserter;
+import io.massifdb.execution.BatchInserter;
+import io.massifdb.execution.RejectedRows;
 import io.massifdb.execution.bulk.BulkLoad;
-import io.massifdb.execution.bulk.RejectedRows;
-import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;

@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.execution.write.RowMoves;
+import io.massifdb.execution.access.RowMoves;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.execution;
 
 import io.massifdb.execution.ResultCursor;
-import io.massifdb.execution.write.PointWrite;
+import io.massifdb.execution.write.fastpath.PointWrite;
 import io.massifdb.expression.codec.BatchCodec;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;

@@ -6,7 +6,7 @@ import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
-import io.massifdb.execution.write.PartitionAccess;
+import io.massifdb.execution.context.PartitionAccess;
 import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.ReferenceCheck;

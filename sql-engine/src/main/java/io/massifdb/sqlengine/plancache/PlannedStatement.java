@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.plancache;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.execution.operator.PlanParts;
-import io.massifdb.execution.write.PointWrite;
+import io.massifdb.execution.write.fastpath.PointWrite;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;

@@ -7,7 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.operator.PlanParts;
-import io.massifdb.execution.write.PointWrite;
+import io.massifdb.execution.write.fastpath.PointWrite;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;

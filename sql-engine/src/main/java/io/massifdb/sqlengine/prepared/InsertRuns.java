@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.usage.TableUsage;
-import io.massifdb.execution.write.PipelinedPlans;
-import io.massifdb.execution.write.PostponedWrites;
-import io.massifdb.execution.write.VectorInsert;
+import io.massifdb.execution.write.fastpath.PipelinedPlans;
+import io.massifdb.execution.write.fastpath.PostponedWrites;
+import io.massifdb.execution.write.fastpath.VectorInsert;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.EvaluationContext;

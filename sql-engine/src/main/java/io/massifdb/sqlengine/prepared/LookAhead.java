@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.prepared;
 
 import io.massifdb.ddl.lock.LockRequest;
-import io.massifdb.execution.write.PipelinedPlans;
+import io.massifdb.execution.write.fastpath.PipelinedPlans;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.FrontendMessage;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.prepared;
 
-import io.massifdb.execution.write.PipelinedPlans;
+import io.massifdb.execution.write.fastpath.PipelinedPlans;
 import io.massifdb.pgwire.Upcoming;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.cursor.Portal;

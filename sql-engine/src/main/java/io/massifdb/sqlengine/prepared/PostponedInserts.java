@@ -3,10 +3,10 @@ package io.massifdb.sqlengine.prepared;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.ResultCursor;
-import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.usage.TableUsage;
-import io.massifdb.execution.write.PostponedWrites;
-import io.massifdb.execution.write.ReferenceEvents;
+import io.massifdb.execution.write.fastpath.PostponedWrites;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.restore;
 import io.massifdb.ddl.restore.EntryRewriter;
 import io.massifdb.ddl.restore.RestoreTask;
 import io.massifdb.execution.bulk.BulkServices;
-import io.massifdb.execution.bulk.EntrySorter;
+import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;

@@ -5,7 +5,7 @@ import io.massifdb.cluster.archive.DataFile;
 import io.massifdb.cluster.archive.DataFileReader;
 import io.massifdb.ddl.restore.RestoreTask;
 import io.massifdb.execution.bulk.BulkServices;
-import io.massifdb.execution.bulk.EntrySorter;
+import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.SortedEntries;

@@ -12,7 +12,7 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.table.StorageKeys;
-import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.expression.SqlException;

@@ -16,7 +16,7 @@ import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogReader;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.ExpressionColumns;
-import io.massifdb.execution.TransactionAccess;
+import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.bulk.IndexBackfill.Progress;

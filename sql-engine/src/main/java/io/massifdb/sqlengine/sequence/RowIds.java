@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.sequence;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.NumberBlocks;
-import io.massifdb.execution.write.RowIdSource;
+import io.massifdb.execution.context.RowIdSource;
 
 /** Hidden keys of tables without a primary key, in blocks per node that grow with use. */
 public final class RowIds implements RowIdSource {

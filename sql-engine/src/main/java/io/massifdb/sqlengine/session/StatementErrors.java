@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.lease.StaleCatalogException;
-import io.massifdb.execution.write.DuplicateKeys;
+import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlFailures;
 import io.massifdb.expression.SqlState;

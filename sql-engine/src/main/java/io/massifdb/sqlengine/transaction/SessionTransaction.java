@@ -6,7 +6,7 @@ import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.execution.write.RowMoves;
+import io.massifdb.execution.access.RowMoves;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;

@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.aggregate;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.SpillFile;
 import io.massifdb.execution.spill.SpillReader;

@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.aggregate;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.execution.operator.sort.SortOperator;

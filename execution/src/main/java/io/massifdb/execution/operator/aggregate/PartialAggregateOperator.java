@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.aggregate;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.program.PartialGroups;
 import io.massifdb.expression.vector.Batch;

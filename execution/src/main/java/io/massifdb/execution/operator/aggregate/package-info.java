@@ -1,4 +1,4 @@
-/** Hash aggregation for GROUP BY and DISTINCT, in one phase or two. */
+/// Hash aggregation for GROUP BY and DISTINCT, in one phase or two; INTERSECT and EXCEPT.
 @NullMarked
 package io.massifdb.execution.operator.aggregate;
 

@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.kvapi.Key;

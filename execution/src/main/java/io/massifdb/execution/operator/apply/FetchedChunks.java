@@ -1,8 +1,8 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.DataAccess.Chunk;
-import io.massifdb.execution.DataAccess.PageRead;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.DataAccess.Chunk;
+import io.massifdb.execution.access.DataAccess.PageRead;
 import io.massifdb.kvapi.KeySpans;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.planner.plan.Locking;

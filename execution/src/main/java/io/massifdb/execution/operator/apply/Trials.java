@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.apply;
 
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.expression.SqlException;

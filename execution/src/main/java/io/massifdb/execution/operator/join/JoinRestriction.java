@@ -1,5 +1,6 @@
 package io.massifdb.execution.operator.join;
 
+import io.massifdb.execution.operator.Restrictable;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.vector.KeyFilter;

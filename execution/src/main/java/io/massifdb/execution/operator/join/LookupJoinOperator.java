@@ -1,8 +1,8 @@
 package io.massifdb.execution.operator.join;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;

@@ -2,7 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.usage.TableUsage;

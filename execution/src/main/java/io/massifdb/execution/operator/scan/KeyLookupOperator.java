@@ -2,7 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;

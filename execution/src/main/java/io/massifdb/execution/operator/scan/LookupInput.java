@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.expression.Expression;

@@ -2,7 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.expression.collect.Each;

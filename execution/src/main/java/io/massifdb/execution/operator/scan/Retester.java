@@ -2,7 +2,7 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
-import io.massifdb.execution.operator.WithCtesOperator;
+import io.massifdb.execution.operator.cte.WithCtesOperator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Retest;
 import java.util.ArrayList;

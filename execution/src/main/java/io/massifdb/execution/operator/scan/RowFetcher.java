@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.usage.Reads;

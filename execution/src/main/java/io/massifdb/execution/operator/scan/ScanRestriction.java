@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
-import io.massifdb.execution.operator.join.Restrictable;
+import io.massifdb.execution.operator.Restrictable;
 import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanProgram;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.execution.DataAccess;
+import io.massifdb.execution.access.DataAccess;
 import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.type.SqlType;

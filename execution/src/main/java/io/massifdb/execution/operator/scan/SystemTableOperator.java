@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.scan;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.SqlException;

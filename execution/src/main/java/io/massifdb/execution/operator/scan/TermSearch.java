@@ -1,9 +1,9 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.InvertedLayout;
-import io.massifdb.execution.DataAccess;
-import io.massifdb.execution.ExecutionContext;
-import io.massifdb.execution.bulk.EntrySorter;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.inverted.TermQuery;
 import io.massifdb.kvapi.Key;

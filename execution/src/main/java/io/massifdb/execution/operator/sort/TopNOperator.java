@@ -1,9 +1,8 @@
 package io.massifdb.execution.operator.sort;
 
-import io.massifdb.execution.ExecutionContext;
+import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.memory.RowStore;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.operator.LimitOperator;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.vector.Batch;

@@ -1,4 +1,4 @@
-/** Sorts in memory and on disk, and top-N. */
+/// Sorts in memory and on disk, LIMIT and top-N.
 @NullMarked
 package io.massifdb.execution.operator.sort;
 

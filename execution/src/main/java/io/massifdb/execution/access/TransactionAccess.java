@@ -1,0 +1,327 @@
+package io.massifdb.execution.access;
+
+import io.massifdb.execution.flow.FlowTargets;
+import io.massifdb.execution.flow.Flows;
+import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.ConditionFailedException;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.PartOfRow;
+import io.massifdb.txnlayer.ProgramFailedException;
+import io.massifdb.txnlayer.RangePart;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanPage;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A transaction as the operators see it.
+///
+/// @param checksAtCommit true for a transaction of one statement: whether inserted keys are free is
+///   found out by the commit itself, without a round trip of its own
+/// @param guards true for statements that watch over constraints: what they read is validated at
+///   commit at every isolation level
+/// @param flows null = everything runs at the gateway
+public record TransactionAccess(
+    Transaction transaction,
+    boolean checksAtCommit,
+    boolean guards,
+    @Nullable Flows flows,
+    TableUsage usage,
+    Journal journal,
+    @Nullable RowMoves rowMoves)
+    implements DataAccess {
+
+  public TransactionAccess(
+      Transaction transaction,
+      boolean checksAtCommit,
+      boolean guards,
+      @Nullable Flows flows,
+      TableUsage usage) {
+    this(transaction, checksAtCommit, guards, flows, usage, Journal.NONE, null);
+  }
+
+  public TransactionAccess(
+      Transaction transaction, boolean checksAtCommit, boolean guards, @Nullable Flows flows) {
+    this(transaction, checksAtCommit, guards, flows, TableUsage.NONE);
+  }
+
+  public TransactionAccess(Transaction transaction, boolean checksAtCommit) {
+    this(transaction, checksAtCommit, false, null);
+  }
+
+  /// Own writes are known to the gateway alone, and the past is read from its own replicas.
+  @Override
+  public @Nullable FlowTargets flows(KeySpans spans) {
+    if (flows == null
+        || guards
+        || transaction.hasWrites()
+        || transaction.readTimestamp().isChosen()) {
+      return null;
+    }
+    List<RangePart> parts = flows.inPieces(transaction.parts(spans));
+    boolean here = parts.size() == 1 && parts.getFirst().node().equals(flows.self());
+    return here ? null : new FlowTargets(flows, transaction, parts);
+  }
+
+  @Override
+  public byte @Nullable [] get(Key key, Locking locking) {
+    if (guards) {
+      return transaction.check(List.of(key), locking.strength(), locking.waitPolicy()).getFirst();
+    }
+    return locking.locks()
+        ? transaction.get(key, locking.strength(), locking.waitPolicy())
+        : transaction.get(key);
+  }
+
+  @Override
+  public List<byte @Nullable []> getAll(List<Key> keys, Locking locking) {
+    if (guards) {
+      return transaction.check(keys, locking.strength(), locking.waitPolicy());
+    }
+    return locking.locks()
+        ? transaction.get(keys, locking.strength(), locking.waitPolicy())
+        : transaction.get(keys);
+  }
+
+  @Override
+  public List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
+    return guards ? getAll(keys, Locking.NONE) : transaction.getPart(keys, part);
+  }
+
+  @Override
+  public List<byte @Nullable []> check(List<Key> keys, Locking locking) {
+    return transaction.atPresent(
+        () -> transaction.check(keys, locking.strength(), locking.waitPolicy()));
+  }
+
+  @Override
+  public boolean isReadCommitted() {
+    return transaction.isolation() == IsolationLevel.READ_COMMITTED;
+  }
+
+  @Override
+  public List<@Nullable KeyValue> followRows(List<Key> keys, Locking locking, boolean searched) {
+    return guards
+        ? KeyValue.ofPresent(keys, getAll(keys, locking))
+        : transaction.followRows(keys, locking.strength(), locking.waitPolicy(), searched);
+  }
+
+  @Override
+  public List<byte @Nullable []> checkBesideBuild(List<Key> keys) {
+    return transaction.checkBesideBuild(keys);
+  }
+
+  @Override
+  public void guardRepeatably(Runnable check, int rows, @Nullable Runnable again) {
+    transaction.guardRepeatably(check, rows, again);
+  }
+
+  @Override
+  public Claims claims() {
+    return new ClaimsSince(transaction, transaction.lockStep(), transaction.moves());
+  }
+
+  /// The same access with plain reads, for [Transaction#checkRepeatably].
+  public TransactionAccess withoutGuards() {
+    return new TransactionAccess(
+        transaction, checksAtCommit, false, null, usage, journal, rowMoves);
+  }
+
+  @Override
+  public List<Boolean> arePresent(List<Key> keys) {
+    return transaction.atPresent(() -> transaction.arePresent(keys));
+  }
+
+  @Override
+  public Chunks scan(
+      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
+    return new CursorChunks(transaction.scan(spec(spans, reverse, program, rowLimit, locking)));
+  }
+
+  @Override
+  public Chunks scanForRows(
+      KeySpans spans, boolean reverse, byte[] program, long rowLimit, byte[] rowKeys) {
+    ScanSpec spec = spec(spans, reverse, program, rowLimit, Locking.NONE);
+    // A check reads its rows anew.
+    return new CursorChunks(transaction.scan(guards ? spec : spec.withRowKeys(rowKeys)));
+  }
+
+  @Override
+  public Chunks scanToCheck(KeySpans spans) {
+    return new CursorChunks(transaction.scan(spec(spans, false, null, 0, Locking.NONE).asCheck()));
+  }
+
+  private ScanSpec spec(
+      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
+    return new ScanSpec(
+        spans,
+        reverse,
+        program,
+        rowLimit,
+        0,
+        locking.strength(),
+        locking.waitPolicy(),
+        false,
+        guards);
+  }
+
+  @Override
+  public List<@Nullable Page> firstPages(List<PageRead> reads) {
+    List<ScanSpec> specs = new ArrayList<>(reads.size());
+    for (PageRead read : reads) {
+      specs.add(spec(read.spans(), read.reverse(), read.program(), read.rowLimit(), Locking.NONE));
+    }
+    List<@Nullable Page> pages = new ArrayList<>(reads.size());
+    for (ScanPage page : transaction.firstPages(specs)) {
+      pages.add(page == null ? null : new Page(chunk(page.chunk()), page.visited(), page.rest()));
+    }
+    return pages;
+  }
+
+  private static Chunk chunk(ScanChunk chunk) {
+    return switch (chunk) {
+      case ScanChunk.Pairs pairs -> new Chunk(null, pairs.pairs().size(), pairs.pairs());
+      case ScanChunk.Output output -> new Chunk(output.output(), output.rows(), List.of());
+    };
+  }
+
+  @Override
+  public DataAccess checkingAtOnce() {
+    return new TransactionAccess(transaction, false, guards, flows, usage, journal, rowMoves);
+  }
+
+  @Override
+  public boolean readsAhead() {
+    return true;
+  }
+
+  @Override
+  public void readAhead(List<Key> inserted, List<Key> parents) {
+    List<KeyRead> reads = new ArrayList<>();
+    if (!checksAtCommit) {
+      inserted.forEach(key -> reads.add(KeyRead.ofRow(key, LockStrength.NO_KEY_EXCLUSIVE)));
+    }
+    parents.forEach(key -> reads.add(KeyRead.ofPresence(key)));
+    if (reads.size() > 1) {
+      var _ = transaction.readAhead(reads);
+    }
+  }
+
+  @Override
+  public void put(Key key, byte[] value) {
+    transaction.put(key, value, transaction.readTimestamp());
+  }
+
+  @Override
+  public @Nullable Key insert(List<KeyValue> entries) {
+    if (!checksAtCommit) {
+      List<Key> keys = Each.map(entries, KeyValue::key);
+      List<byte @Nullable []> present =
+          isReadCommitted() ? claims().claim(keys, WaitPolicy.WAIT) : check(keys, Locking.TO_WRITE);
+      for (int i = 0; i < keys.size(); i++) {
+        if (present.get(i) != null) {
+          return keys.get(i);
+        }
+      }
+    }
+    try {
+      for (KeyValue entry : entries) {
+        byte[] value = entry.value();
+        if (value == null) {
+          throw new AssertionError("an inserted entry has a value");
+        }
+        transaction.insert(entry.key(), value);
+      }
+      return null;
+    } catch (ConditionFailedException failure) {
+      return failure.key();
+    }
+  }
+
+  @Override
+  public void delete(Key key) {
+    transaction.delete(key, transaction.readTimestamp());
+  }
+
+  @Override
+  public void moved(Key from, RowFate fate) {
+    transaction.moved(from, fate);
+  }
+
+  @Override
+  public void touched(Key key) {
+    transaction.touched(key);
+  }
+
+  @Override
+  public void writeEntry(Key key, byte @Nullable [] value) {
+    if (value == null) {
+      transaction.delete(key, null);
+    } else {
+      transaction.put(key, value, null);
+    }
+  }
+
+  private record ClaimsSince(Transaction transaction, long step, long moves) implements Claims {
+    @Override
+    public List<byte @Nullable []> claim(List<Key> keys, WaitPolicy policy) {
+      return transaction.atPresent(() -> transaction.claim(keys, policy));
+    }
+
+    @Override
+    public boolean haveMoved() {
+      return transaction.moves() != moves;
+    }
+
+    @Override
+    public void giveBackAll() {
+      transaction.unlockSince(step);
+    }
+
+    @Override
+    public boolean upgrade(List<Key> rows, Set<Key> leaving) {
+      return transaction.upgradeLocks(rows, leaving, step);
+    }
+
+    @Override
+    public void giveBackUnwritten(List<Key> keys) {
+      transaction.unlockUnwritten(keys, step);
+    }
+  }
+
+  private record CursorChunks(ScanCursor cursor) implements Chunks {
+    @Override
+    public @Nullable Chunk next(long rowsMax) {
+      try {
+        ScanChunk next = cursor.next(rowsMax);
+        return next == null ? null : chunk(next);
+      } catch (ProgramFailedException failure) {
+        throw SqlFailures.decode(failure.error());
+      }
+    }
+
+    @Override
+    public long visited() {
+      return cursor.visited();
+    }
+
+    @Override
+    public void close() {
+      cursor.close();
+    }
+  }
+}

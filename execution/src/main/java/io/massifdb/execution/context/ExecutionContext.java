@@ -1,0 +1,170 @@
+package io.massifdb.execution.context;
+
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.operator.PlanParts;
+import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.execution.reference.ReferenceEvents;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.execution.spill.Workspace;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.planner.effects.EvaluationOrder;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlfrontend.system.SystemContext;
+import io.massifdb.sqlfrontend.system.SystemTables;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// All that a running plan touches.
+///
+/// @param data the transaction
+/// @param evaluation session and parameters; its `checkCancelled` is asked once per batch
+/// @param memory limit of this query
+/// @param spill where rows go that do not fit
+/// @param rowIds keys for tables without a primary key
+/// @param systemTables the computed tables of the catalogue
+/// @param references where changes of keys of foreign keys are told
+/// @param system for whom they are computed; asked only when a plan reads one of them
+/// @param profile collects what the nodes do; null = nobody asks
+/// @param order which nodes of the plan work row by row
+/// @param partitions locks those that the rows turn out to need
+/// @param parts what earlier runs have derived from the plan
+public record ExecutionContext(
+    DataAccess data,
+    EvaluationContext evaluation,
+    MemoryBudget memory,
+    SpillSpace spill,
+    RowIdSource rowIds,
+    SystemTables systemTables,
+    Supplier<SystemContext> system,
+    @Nullable PlanProfile profile,
+    ReferenceEvents references,
+    EvaluationOrder order,
+    PartitionAccess partitions,
+    PlanParts parts) {
+
+  /// For a plan that runs in batches throughout.
+  public ExecutionContext(
+      DataAccess data,
+      EvaluationContext evaluation,
+      MemoryBudget memory,
+      SpillSpace spill,
+      RowIdSource rowIds,
+      SystemTables systemTables,
+      Supplier<SystemContext> system,
+      @Nullable PlanProfile profile,
+      ReferenceEvents references) {
+    this(
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        references,
+        EvaluationOrder.BATCHES,
+        PartitionAccess.LOCKED,
+        PlanParts.NONE);
+  }
+
+  public Workspace workspace() {
+    return new Workspace(memory, spill, evaluation);
+  }
+
+  public boolean isRowByRow(PhysicalPlan node) {
+    return order.isRowByRow(node);
+  }
+
+  /// Tells whoever watches that a node wrote so many bytes to disk.
+  public void noteSpill(PhysicalPlan node, long bytes) {
+    if (profile != null) {
+      profile.measure(node).spilledBytes += bytes;
+    }
+  }
+
+  /// For plans that do nothing but read tables.
+  public static ExecutionContext withoutSession(
+      DataAccess data, EvaluationContext evaluation, MemoryBudget memory, SpillSpace spill) {
+    return new ExecutionContext(
+        data,
+        evaluation,
+        memory,
+        spill,
+        () -> {
+          throw new AssertionError("nothing is inserted without a session");
+        },
+        SystemTables.standard(),
+        () -> {
+          throw new AssertionError("no system table is read without a session");
+        },
+        null,
+        new ReferenceEvents());
+  }
+
+  public ExecutionContext withData(DataAccess other) {
+    return new ExecutionContext(
+        other,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        references,
+        order,
+        partitions,
+        parts);
+  }
+
+  public ExecutionContext withReferences(ReferenceEvents other) {
+    return new ExecutionContext(
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        other,
+        order,
+        partitions,
+        parts);
+  }
+
+  public ExecutionContext withProfile(@Nullable PlanProfile other) {
+    return new ExecutionContext(
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        other,
+        references,
+        order,
+        partitions,
+        parts);
+  }
+
+  /// For a plan that runs only once, whose parts must not take the places of those that are kept.
+  public ExecutionContext withoutParts() {
+    return new ExecutionContext(
+        data,
+        evaluation,
+        memory,
+        spill,
+        rowIds,
+        systemTables,
+        system,
+        profile,
+        references,
+        order,
+        partitions,
+        PlanParts.NONE);
+  }
+}

@@ -1,0 +1,162 @@
+package io.massifdb.execution.reference;
+
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.RowWrites;
+import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.execution.spill.Workspace;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.ReferenceCheck;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Any number of keys of one foreign key to which the same thing happened. A few stay in a list;
+/// more go to a spool. Whoever holds the object closes it.
+public final class KeyEvents implements AutoCloseable {
+  /// Up to so many keys fit into the parameters of a statement.
+  public static final int FEW_MAX = 256;
+
+  /// What happened to a key.
+  public enum Kind {
+    /// A referencing row got it, and the referenced table lacked it then or was not asked.
+    MISSING,
+    /// A referencing row got it with some NULLs, which MATCH FULL forbids in the end.
+    PARTLY_NULL,
+    /// A referencing row got it from one part of a statement, and a later part may remove it.
+    WRITTEN,
+    /// A row got it as the value of a deferrable unique key, and another row may have it too.
+    CLAIMED,
+    /// The referenced row is gone.
+    DELETED,
+    /// The referenced row has another key, whose values follow those of the old one.
+    UPDATED;
+
+    /// Whether the referenced table lost the key.
+    public boolean removes() {
+      return this == DELETED || this == UPDATED;
+    }
+  }
+
+  private final long keyOid;
+  private final Kind kind;
+  private final List<SqlType> types;
+  private final Workspace workspace;
+  private final List<@Nullable Object[]> recent = new ArrayList<>();
+  private @Nullable RowSpool spool;
+  private boolean hasNulls;
+
+  KeyEvents(long keyOid, Kind kind, List<SqlType> types, Workspace workspace) {
+    this.keyOid = keyOid;
+    this.kind = kind;
+    this.types = types;
+    this.workspace = workspace;
+  }
+
+  Workspace workspace() {
+    return workspace;
+  }
+
+  public long keyOid() {
+    return keyOid;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /// The types of a row's values.
+  public List<SqlType> types() {
+    return types;
+  }
+
+  /// The rows; null when they are many, and a plan must read them (`Executor`).
+  public @Nullable List<@Nullable Object[]> few() {
+    return spool == null ? recent : null;
+  }
+
+  /// Whether a key has a NULL, as one of NULLS NOT DISTINCT may.
+  public boolean hasNulls() {
+    return hasNulls;
+  }
+
+  public void add(@Nullable Object[] row) {
+    hasNulls |= kind == Kind.CLAIMED && Arrays.asList(row).contains(null);
+    recent.add(row);
+    if (recent.size() > FEW_MAX) {
+      spooled();
+    }
+  }
+
+  void addAll(KeyEvents other) {
+    hasNulls |= other.hasNulls;
+    if (other.spool != null) {
+      other.spool.forEach(spooled()::append);
+    }
+    other.recent.forEach(this::add);
+  }
+
+  /// Locks the parents of these references, and returns the references that have none.
+  ///
+  /// @param check over the values of an event
+  public KeyEvents withoutParent(
+      ReferenceCheck check, DataAccess data, EvaluationContext evaluation) {
+    KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
+    Consumer<Batch> search =
+        rows -> {
+          IntConsumer keep = row -> orphans.add(new RowWrites(rows).row(row));
+          Map<Key, Integer> wanted = ParentKeys.of(check, rows, _ -> false, evaluation, keep);
+          List<Integer> firstRows = List.copyOf(wanted.values());
+          data.requirePresent(List.copyOf(wanted.keySet()), i -> keep.accept(firstRows.get(i)));
+        };
+    try {
+      if (spool == null) {
+        search.accept(recentRows());
+      } else {
+        spooled().forEach(search);
+      }
+      return orphans;
+    } catch (RuntimeException | Error e) {
+      try (orphans) {
+        throw e;
+      }
+    }
+  }
+
+  public boolean isEmpty() {
+    return spool == null && recent.isEmpty();
+  }
+
+  private Batch recentRows() {
+    BatchBuilder rows = new BatchBuilder(types);
+    recent.forEach(rows::appendDatums);
+    return rows.take();
+  }
+
+  /// Moves all rows to the spool.
+  public RowSpool spooled() {
+    if (spool == null) {
+      spool = new RowSpool(types, workspace);
+    }
+    if (!recent.isEmpty()) {
+      Batch rows = recentRows();
+      recent.clear();
+      spool.append(rows);
+    }
+    return spool;
+  }
+
+  @Override
+  public void close() {
+    if (spool != null) {
+      spool.close();
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.massifdb.execution.reference;
+
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.Key;
+import io.massifdb.planner.plan.ReferenceCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Computes the keys that a foreign key looks up in the referenced index.
+public final class ParentKeys {
+  private ParentKeys() {}
+
+  /// The keys that the rows refer to, in order, each with the first such row.
+  public static Map<Key, Integer> of(
+      ReferenceCheck check, Batch rows, IntPredicate unchanged, EvaluationContext evaluation) {
+    return of(check, rows, unchanged, evaluation, _ -> {});
+  }
+
+  /// @param hopeless gets the rows whose reference equals no value of the referenced type
+  public static Map<Key, Integer> of(
+      ReferenceCheck check,
+      Batch rows,
+      IntPredicate unchanged,
+      EvaluationContext evaluation,
+      IntConsumer hopeless) {
+    Vector[] values = new Expressions(check.values()).evaluate(rows, evaluation);
+    Map<Key, Integer> wanted = new TreeMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      if (!unchanged.test(i) && nulls(check, rows, i) == 0) {
+        List<@Nullable Object> key = new ArrayList<>();
+        for (Vector value : values) {
+          key.add(value.get(rows.row(i)));
+        }
+        if (key.contains(null)) {
+          hopeless.accept(i);
+        } else {
+          wanted.putIfAbsent(check.keyOf(key), i);
+        }
+      }
+    }
+    return wanted;
+  }
+
+  /// Counts the NULLs in the referencing columns of a row.
+  public static int nulls(ReferenceCheck check, Batch rows, int row) {
+    int nulls = 0;
+    for (int ordinal : check.columns()) {
+      nulls += rows.column(ordinal).isNull(rows.row(row)) ? 1 : 0;
+    }
+    return nulls;
+  }
+}

@@ -1,0 +1,230 @@
+package io.massifdb.execution.write.fastpath;
+
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.operator.ComputeOperator;
+import io.massifdb.execution.operator.Expressions;
+import io.massifdb.execution.operator.GivenRows;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.RowWrites;
+import io.massifdb.execution.operator.ValuesOperator;
+import io.massifdb.execution.operator.scan.SpanEncoder;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.execution.reference.ParentKeys;
+import io.massifdb.execution.write.ConflictHolders;
+import io.massifdb.execution.write.row.GeneratedColumns;
+import io.massifdb.execution.write.row.IndexValues;
+import io.massifdb.expression.Expression;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.planner.plan.ColumnSpan;
+import io.massifdb.planner.plan.Conflict;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.plan.GeneratedValue;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.plan.PhysicalPlan.Compute;
+import io.massifdb.planner.plan.PhysicalPlan.Delete;
+import io.massifdb.planner.plan.PhysicalPlan.Insert;
+import io.massifdb.planner.plan.PhysicalPlan.Limit;
+import io.massifdb.planner.plan.PhysicalPlan.PointGet;
+import io.massifdb.planner.plan.PhysicalPlan.Update;
+import io.massifdb.planner.plan.PhysicalPlan.Values;
+import io.massifdb.planner.plan.ReferenceCheck;
+import io.massifdb.planner.plan.RowCheck;
+import io.massifdb.txnlayer.KeyRead;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Which statements of a batch or pipeline can share round trips with their neighbours. None of
+/// them calls a function that waits, or whose effect outlasts a rollback.
+public final class PipelinedPlans {
+  private static final Set<String> WITHOUT_EFFECT = Set.of("gen_random_uuid", "clock_timestamp");
+
+  private PipelinedPlans() {}
+
+  /// An INSERT of given rows: it reads nothing, so [PostponedWrites] can take its writes.
+  public static boolean mayBePostponed(PhysicalPlan plan) {
+    return plan instanceof Insert insert
+        && insert.conflict() == null
+        && hasGivenRows(insert)
+        && insert.table().indexes().stream()
+            .allMatch(index -> index.state().isPublic() && !index.excludes());
+  }
+
+  /// Whether the runs of an INSERT that [#mayBePostponed] can share their operators. They then
+  /// share their [ReferenceEvents] too, so there must never be any.
+  public static boolean mayShareOperators(Insert insert) {
+    return Each.all(insert.references(), it -> !it.timing().isDeferrable());
+  }
+
+  /// The keys that the statement reads first follow from its parameters: see [#addReads].
+  public static boolean hasKnownKeys(PhysicalPlan plan) {
+    return switch (plan) {
+      case PointGet get ->
+          !get.locking().skips()
+              && isHarmless(get.filter())
+              && areHarmless(get.projections())
+              && get.spans().branches().stream()
+                  .flatMap(List::stream)
+                  .allMatch(PipelinedPlans::isKnown);
+      case Compute compute ->
+          isHarmless(compute.filter())
+              && areHarmless(compute.projections())
+              && hasKnownKeys(compute.input());
+      case Limit limit ->
+          isHarmless(limit.limit())
+              && isHarmless(limit.offset())
+              && limit.isReadOnly()
+              && hasKnownKeys(limit.input());
+      // The actions of foreign keys are statements of their own.
+      case Update update ->
+          update.referenced().isEmpty()
+              && update.duties().isEmpty()
+              && hasHarmlessIndexes(update.table())
+              && areHarmless(update.row())
+              && areHarmless(update.checks(), update.generated(), update.returning())
+              && hasKnownKeys(update.input());
+      case Delete delete ->
+          delete.referenced().isEmpty()
+              && delete.duties().isEmpty()
+              && hasHarmlessIndexes(delete.table())
+              && areHarmless(delete.returning())
+              && hasKnownKeys(delete.input());
+      case Insert insert -> isUpsertOfKnownRows(insert);
+      default -> false;
+    };
+  }
+
+  /// Adds the reads of a plan that [#hasKnownKeys]. Evaluating them has no effect, but may fail.
+  public static void addReads(PhysicalPlan plan, EvaluationContext context, List<KeyRead> reads) {
+    switch (plan) {
+      case PointGet get -> {
+        for (Key key : new SpanEncoder(get.index(), context).keys(get.spans())) {
+          reads.add(KeyRead.ofRow(key, get.locking().strength()));
+        }
+      }
+      case Insert insert -> addReadsOfUpsert(insert, context, reads);
+      default -> addReads(plan.children().getFirst(), context, reads);
+    }
+  }
+
+  private static void addReadsOfUpsert(
+      Insert insert, EvaluationContext context, List<KeyRead> reads) {
+    LockStrength strength = ConflictHolders.strength(insert);
+    Operator values = given(insert.input(), context);
+    values.open();
+    for (Batch given = values.next(); given != null; given = values.next()) {
+      Batch rows =
+          new GeneratedColumns(insert.generated(), context)
+              .fill(
+                  new Batch(
+                      given.rowCount(),
+                      new Expressions(insert.row()).evaluate(given, context),
+                      given.selection(),
+                      given.size()));
+      rows = new IndexValues(insert.table(), context).ofNew(rows);
+      for (int i = 0; i < rows.size(); i++) {
+        @Nullable Object[] row = new RowWrites(rows).row(i);
+        for (IndexLayout index : insert.table().indexes()) {
+          if (index.mayConflict(row)) {
+            reads.add(KeyRead.ofRow(index.key(row), strength));
+          }
+        }
+      }
+      for (ReferenceCheck check : insert.references()) {
+        // A deferred check must not lock its parent yet.
+        if (check.timing() != ForeignKey.Timing.INITIALLY_DEFERRED) {
+          ParentKeys.of(check, rows, _ -> false, context)
+              .keySet()
+              .forEach(key -> reads.add(KeyRead.ofPresence(key)));
+        }
+      }
+    }
+  }
+
+  private static boolean isUpsertOfKnownRows(Insert insert) {
+    Conflict conflict = insert.conflict();
+    if (conflict == null
+        || !hasGivenRows(insert)
+        || !insert.referenced().isEmpty()
+        || insert.table().primary().keyOrdinals().stream()
+            .anyMatch(ordinal -> insert.table().columns().get(ordinal).hidden())) {
+      return false;
+    }
+    return switch (conflict.action()) {
+      case Conflict.Nothing _ -> true;
+      case Conflict.Assignments set -> areHarmless(set.row()) && isHarmless(set.condition());
+      case Conflict.Query _ -> false;
+    };
+  }
+
+  private static boolean hasGivenRows(Insert insert) {
+    return areGiven(insert.input())
+        && insert.duties().isEmpty()
+        && hasHarmlessIndexes(insert.table())
+        && areHarmless(insert.row())
+        && areHarmless(insert.checks(), insert.generated(), insert.returning());
+  }
+
+  private static boolean hasHarmlessIndexes(TableLayout table) {
+    return Each.all(table.expressions(), it -> isHarmless(it.value()));
+  }
+
+  private static boolean areGiven(PhysicalPlan rows) {
+    Values values = GivenRows.of(rows);
+    if (values != null) {
+      return values.rows().size() <= KeyEvents.FEW_MAX // missing parents stay in memory
+          && values.rows().stream().allMatch(PipelinedPlans::areHarmless);
+    }
+    return rows instanceof Compute compute
+        && isHarmless(compute.filter())
+        && areHarmless(compute.projections())
+        && areGiven(compute.input());
+  }
+
+  /// For rows that [#areGiven].
+  private static Operator given(PhysicalPlan rows, EvaluationContext context) {
+    Values values = GivenRows.of(rows);
+    return values != null
+        ? new ValuesOperator(values, context)
+        : new ComputeOperator((Compute) rows, given(rows.children().getFirst(), context), context);
+  }
+
+  private static boolean isKnown(ColumnSpan span) {
+    return switch (span) {
+      case ColumnSpan.Points points ->
+          points.values().stream().noneMatch(ExpressionTree::isVolatile);
+      case ColumnSpan.Elements elements -> !ExpressionTree.isVolatile(elements.array());
+      default -> false;
+    };
+  }
+
+  private static boolean areHarmless(
+      List<RowCheck> checks, List<GeneratedValue> generated, @Nullable List<Expression> returning) {
+    List<Expression> all = new ArrayList<>();
+    checks.forEach(check -> all.add(check.condition()));
+    generated.forEach(value -> all.add(value.value()));
+    return areHarmless(all) && areHarmless(returning);
+  }
+
+  private static boolean areHarmless(@Nullable List<Expression> expressions) {
+    return expressions == null || expressions.stream().allMatch(PipelinedPlans::isHarmless);
+  }
+
+  private static boolean isHarmless(@Nullable Expression expression) {
+    return expression == null
+        || !ExpressionTree.any(
+            expression,
+            node ->
+                node instanceof Expression.Call call
+                    && (call.function().isVolatile() || RoutineFunctions.idOf(call.function()) != 0)
+                    && !WITHOUT_EFFECT.contains(call.function().name()));
+  }
+}

@@ -1,0 +1,168 @@
+package io.massifdb.execution.write.fastpath;
+
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.Journal;
+import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.txnlayer.KeyRead;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// The writes and checks of an INSERT that reads nothing, recorded to be done later. The checks of
+/// many such statements can then share a round trip.
+public final class PostponedWrites implements DataAccess {
+  private final List<Step> steps = new ArrayList<>(2);
+  private final TableUsage usage;
+  private final Journal journal;
+  private int keys;
+  private long bytes;
+
+  private sealed interface Step {}
+
+  private record Put(Key key, byte[] value) implements Step {}
+
+  private record Insert(List<KeyValue> entries, Function<Key, SqlException> taken)
+      implements Step {}
+
+  private record Require(List<Key> keys, IntConsumer missing) implements Step {}
+
+  private record Run(Runnable work) implements Step {}
+
+  public PostponedWrites(TableUsage usage, Journal journal) {
+    this.usage = usage;
+    this.journal = journal;
+  }
+
+  @Override
+  public Journal journal() {
+    return journal;
+  }
+
+  @Override
+  public TableUsage usage() {
+    return usage;
+  }
+
+  /// How many keys are written or checked.
+  public int keys() {
+    return keys;
+  }
+
+  /// The size of the written values.
+  public long bytes() {
+    return bytes;
+  }
+
+  /// Hands over what was recorded, and starts anew.
+  public void moveTo(PostponedWrites other) {
+    other.steps.addAll(steps);
+    other.keys += keys;
+    other.bytes += bytes;
+    steps.clear();
+    keys = 0;
+    bytes = 0;
+  }
+
+  /// Adds what [#applyTo] will read.
+  ///
+  /// @param checksAtCommit whether the commit finds out if inserted keys are free
+  public void addReads(List<KeyRead> reads, boolean checksAtCommit) {
+    for (Step step : steps) {
+      if (step instanceof Require require) {
+        require.keys().forEach(key -> reads.add(KeyRead.ofPresence(key)));
+      } else if (step instanceof Insert insert && !checksAtCommit) {
+        insert
+            .entries()
+            .forEach(it -> reads.add(KeyRead.ofRow(it.key(), LockStrength.NO_KEY_EXCLUSIVE)));
+      }
+    }
+  }
+
+  /// Does what was recorded, and fails as the statement would have.
+  public void applyTo(DataAccess data) {
+    for (Step step : steps) {
+      switch (step) {
+        case Run run -> run.work().run();
+        case Put put -> data.put(put.key(), put.value());
+        case Insert insert -> data.insert(insert.entries(), insert.taken());
+        case Require require -> data.requirePresent(require.keys(), require.missing());
+      }
+    }
+  }
+
+  @Override
+  public void put(Key key, byte[] value) {
+    steps.add(new Put(key, value));
+    keys++;
+    bytes += value.length;
+  }
+
+  @Override
+  public void insert(List<KeyValue> entries, Function<Key, SqlException> taken) {
+    steps.add(new Insert(entries, taken));
+    keys += entries.size();
+    for (KeyValue entry : entries) {
+      byte[] value = entry.value();
+      bytes += value == null ? 0 : value.length;
+    }
+  }
+
+  @Override
+  public @Nullable Key insert(List<KeyValue> entries) {
+    throw needsAnAnswer();
+  }
+
+  @Override
+  public void withChecks(Runnable work) {
+    steps.add(new Run(work));
+  }
+
+  @Override
+  public void requirePresent(List<Key> parents, IntConsumer missing) {
+    steps.add(new Require(parents, missing));
+    keys += parents.size();
+  }
+
+  @Override
+  public byte @Nullable [] get(Key key, Locking locking) {
+    throw needsAnAnswer();
+  }
+
+  @Override
+  public List<byte @Nullable []> getAll(List<Key> wanted, Locking locking) {
+    throw needsAnAnswer();
+  }
+
+  @Override
+  public List<byte @Nullable []> check(List<Key> wanted, Locking locking) {
+    throw needsAnAnswer();
+  }
+
+  @Override
+  public List<Boolean> arePresent(List<Key> wanted) {
+    throw needsAnAnswer();
+  }
+
+  @Override
+  public Chunks scan(
+      KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking) {
+    throw needsAnAnswer();
+  }
+
+  @Override
+  public void delete(Key key) {
+    throw needsAnAnswer();
+  }
+
+  private static AssertionError needsAnAnswer() {
+    return new AssertionError("a statement that reads cannot be postponed");
+  }
+}

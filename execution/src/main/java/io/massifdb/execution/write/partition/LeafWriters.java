@@ -1,0 +1,68 @@
+package io.massifdb.execution.write.partition;
+
+import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.execution.operator.Operator;
+import io.massifdb.execution.operator.OperatorBuilder;
+import io.massifdb.execution.profile.MeasuredOperator;
+import io.massifdb.execution.write.InsertOperator;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.Distribution;
+import io.massifdb.planner.plan.PhysicalPlan;
+import java.util.IdentityHashMap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the plans of a partitioned table's leaves, each as often as there are rows for it.
+public final class LeafWriters {
+  private final OperatorBuilder factory;
+
+  /// Made when they are first needed: of hundreds of partitions a statement may write to one.
+  private final IdentityHashMap<PhysicalPlan, Operator> operators = new IdentityHashMap<>();
+
+  private @Nullable Batch pending;
+
+  public LeafWriters(OperatorBuilder factory) {
+    this.factory = factory;
+  }
+
+  /// Returns what the plan returns for the rows, in their order.
+  Batch run(PhysicalPlan plan, Batch rows) {
+    BatchBuilder returned = new BatchBuilder(plan.types());
+    pending = rows;
+    try (Operator operator = operators.computeIfAbsent(plan, this::create)) {
+      operator.open();
+      for (Batch batch = operator.next(); batch != null; batch = operator.next()) {
+        for (int i = 0; i < batch.size(); i++) {
+          returned.append(batch.columns(), batch.row(i));
+        }
+      }
+    }
+    return returned.take();
+  }
+
+  /// Whether the last run of the plan returned a row for the given row at this place.
+  boolean hasReturned(PhysicalPlan.Insert plan, int place) {
+    return ((InsertOperator) MeasuredOperator.bare(Objects.requireNonNull(operators.get(plan))))
+        .hasReturned(place);
+  }
+
+  private Operator create(PhysicalPlan plan) {
+    factory.give(Distribution.stages(plan).getLast(), new Pending());
+    return factory.create(plan);
+  }
+
+  private final class Pending implements Operator {
+    @Override
+    public void open() {}
+
+    @Override
+    public @Nullable Batch next() {
+      Batch rows = pending;
+      pending = null;
+      return rows;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

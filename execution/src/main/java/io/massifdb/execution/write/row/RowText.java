@@ -1,0 +1,28 @@
+package io.massifdb.execution.write.row;
+
+import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.text.TextFormat;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/// Prints columns of a table row as constraint errors do: `(a, b)=(1, null)`.
+public record RowText(TableLayout table, EvaluationContext evaluation) {
+  public String key(@Nullable Object[] row) {
+    return columns(table.primary().keyOrdinals(), row);
+  }
+
+  public String columns(List<Integer> ordinals, @Nullable Object[] row) {
+    StringJoiner names = new StringJoiner(", ", "(", ")");
+    StringJoiner values = new StringJoiner(", ", "(", ")");
+    for (int ordinal : ordinals) {
+      TableColumn column = table.columns().get(ordinal);
+      Object value = row[ordinal];
+      names.add(column.name());
+      values.add(value == null ? "null" : TextFormat.format(value, column.type(), evaluation));
+    }
+    return names + "=" + values;
+  }
+}

@@ -1,0 +1,252 @@
+package io.massifdb.execution.write.row;
+
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.RowMoves;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.RowFate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Writes table rows to the primary index and all secondary ones. An index that is being added or
+/// dropped is maintained as its state says. Entries whose keys must be free are collected, so that
+/// they are checked in few round trips: [#flush] ends the writing.
+public final class RowWriter {
+  private static final int PENDING_MAX = 1000;
+
+  private final TableLayout table;
+  private final List<IndexLayout> indexes;
+  private final InvertedEntries inverted;
+  private final DataAccess data;
+  private final EvaluationContext context;
+  private final @Nullable RowJournal journal;
+
+  /// Null unless a cursor is open on the table.
+  private final @Nullable RowMoves moves;
+
+  /// Whether the rows are stored under numbers of [RowIdSource]. Nobody else has them, so that
+  /// nothing is looked up: what a long COPY has read must be valid at its commit.
+  private final boolean numbered;
+
+  private final List<KeyValue> pending = new ArrayList<>();
+
+  /// By the id of the index.
+  private final Map<Integer, VerifiedRemovals> verified;
+
+  public RowWriter(TableLayout table, DataAccess data, EvaluationContext context) {
+    this.table = table;
+    this.indexes = Each.filter(table.indexes(), index -> index.inverted() == null);
+    this.inverted = new InvertedEntries(table, data, context);
+    this.journal = RowJournal.of(table, data, inverted.exclusions());
+    RowMoves all = data.rowMoves();
+    this.moves = all != null && all.isWatched(table) ? all : null;
+    this.data = data;
+    this.context = context;
+    this.numbered =
+        Each.any(table.primary().keyOrdinals(), ordinal -> table.columns().get(ordinal).hidden());
+    this.verified = table.expressions().isEmpty() ? Map.of() : verifiedRemovals();
+  }
+
+  private Map<Integer, VerifiedRemovals> verifiedRemovals() {
+    Map<Integer, VerifiedRemovals> removals = new TreeMap<>();
+    for (IndexLayout index : indexes) {
+      if (VerifiedRemovals.areNeeded(table, index)) {
+        removals.put(index.indexId(), new VerifiedRemovals(table, index, data));
+      }
+    }
+    return removals;
+  }
+
+  private void flushRemovals() {
+    if (!verified.isEmpty()) {
+      verified.values().forEach(VerifiedRemovals::flush);
+    }
+  }
+
+  public void insert(@Nullable Object[] row) {
+    for (IndexLayout index : indexes) {
+      if (index.state().isWritten() && index.includes(row)) {
+        insert(index, row);
+      }
+    }
+    inverted.add(null, row);
+    record(null, row);
+    if (moves != null) {
+      moves.arrive(table, null, row);
+    }
+  }
+
+  private void record(@Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
+    if (journal != null) {
+      journal.add(oldRow, newRow);
+    }
+  }
+
+  private void insert(IndexLayout index, @Nullable Object[] row) {
+    flushRemovals();
+    boolean mayBeTaken = index.mayConflict(row) && !(numbered && index.primary());
+    if (mayBeTaken) {
+      pending.add(index.entry(row));
+      if (pending.size() >= PENDING_MAX) {
+        insertPending();
+      }
+    } else {
+      write(index, index.key(row), index.value(row));
+    }
+  }
+
+  /// The keys that inserting the row would check.
+  public List<Key> checkedKeys(@Nullable Object[] row) {
+    return indexes.stream()
+        .filter(index ->
+            index.state().isWritten() && index.mayConflict(row) && !(numbered && index.primary()))
+        .map(index -> index.key(row))
+        .toList();
+  }
+
+  /// Writes what was collected. Call it before a routine may write, or the journal loses its order.
+  public void flush() {
+    flushRemovals();
+    if (!pending.isEmpty()) {
+      insertPending();
+    }
+    inverted.check();
+    if (journal != null) {
+      journal.flush();
+    }
+  }
+
+  private void insertPending() {
+    List<KeyValue> entries = List.copyOf(pending);
+    pending.clear();
+    data.insert(entries, taken -> DuplicateKeys.error(table, taken, context));
+  }
+
+  /// The keys that [#flush] will check.
+  List<Key> pendingKeys() {
+    return Each.map(pending, KeyValue::key);
+  }
+
+  public void delete(@Nullable Object[] row) {
+    record(row, null);
+    if (moves != null) {
+      moves.leave(table, row);
+    }
+    inverted.remove(row, null);
+    for (IndexLayout index : indexes) {
+      delete(index, row);
+    }
+  }
+
+  /// While a unique index is built, a row may lack its entry and another row may have the key.
+  private void delete(IndexLayout index, @Nullable Object[] row) {
+    VerifiedRemovals removals = verified.get(index.indexId());
+    if (removals != null) {
+      removals.remove(row);
+      return;
+    }
+    if (!index.includes(row)) {
+      return;
+    }
+    Key key = index.key(row);
+    if (isUnfinishedUnique(index, row)) {
+      byte[] present = data.checkBesideBuild(List.of(key)).getFirst();
+      if (present != null && !Arrays.equals(present, index.value(row))) {
+        return;
+      }
+    }
+    write(index, key, null);
+  }
+
+  private void write(IndexLayout index, Key key, byte @Nullable [] value) {
+    if (!index.primary()) {
+      data.writeEntry(key, value);
+    } else if (value == null) {
+      data.delete(key);
+    } else {
+      data.put(key, value);
+    }
+  }
+
+  private static boolean isUnfinishedUnique(IndexLayout index, @Nullable Object[] row) {
+    return !index.state().isPublic() && index.mayConflict(row);
+  }
+
+  /// Whether an update removes the row's entry and inserts another, rather than overwriting it.
+  private boolean replaces(
+      IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    return changesKey(index, oldRow, newRow)
+        || ((isUnfinishedUnique(index, oldRow) || verified.containsKey(index.indexId()))
+            && !Arrays.equals(index.value(oldRow), index.value(newRow)));
+  }
+
+  private boolean changesKey(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    return changesKey(table.primary(), oldRow, newRow);
+  }
+
+  /// Equal integers and texts give equal keys, so most updates encode none to find that out.
+  private static boolean changesKey(
+      IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    for (int ordinal : index.keyOrdinals()) {
+      Object old = oldRow[ordinal];
+      if (!((old instanceof Long || old instanceof String) && old.equals(newRow[ordinal]))) {
+        return !index.key(oldRow).equals(index.key(newRow));
+      }
+    }
+    return false;
+  }
+
+  /// First half of an update: removes the entries whose key changes. The halves are apart so that a
+  /// statement can move rows to keys that others of its rows leave.
+  public void removeOld(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    record(oldRow, newRow);
+    if (moves != null && changesKey(oldRow, newRow)) {
+      moves.leave(table, oldRow);
+    } else if (moves != null) {
+      moves.touch(table);
+    }
+    inverted.remove(oldRow, newRow);
+    for (IndexLayout index : indexes) {
+      if (!index.state().isWritten()
+          || !index.includes(oldRow)
+          || !index.includes(newRow)
+          || replaces(index, oldRow, newRow)) {
+        delete(index, oldRow);
+      }
+    }
+  }
+
+  /// Second half of an update.
+  public void addNew(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
+    if (moves != null && changesKey(oldRow, newRow)) {
+      moves.arrive(table, oldRow, newRow);
+    }
+    inverted.add(oldRow, newRow);
+    for (IndexLayout index : indexes) {
+      if (!index.state().isWritten() || !index.includes(newRow)) {
+        continue;
+      }
+      if (!index.includes(oldRow) || replaces(index, oldRow, newRow)) {
+        if (index.primary()) {
+          data.moved(index.key(oldRow), new RowFate.Moved(index.key(newRow)));
+        }
+        insert(index, newRow);
+        continue;
+      }
+      byte[] value = index.value(newRow);
+      if (!Arrays.equals(value, index.value(oldRow))) {
+        write(index, index.key(newRow), value);
+      } else if (index.primary()) {
+        data.touched(index.key(newRow));
+      }
+    }
+  }
+}
