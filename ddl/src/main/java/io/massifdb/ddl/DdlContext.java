@@ -6,6 +6,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -26,6 +27,7 @@ import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.RoleKeyword;
+import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -433,5 +435,44 @@ public record DdlContext(
       long schemaId, String table, List<String> columns, String label, List<String> alsoTaken) {
     return GeneratedNames.choose(
         table, columns, label, name -> isTaken(schemaId, name) || alsoTaken.contains(name));
+  }
+
+  /// The change that stores the next version of a table.
+  public SchemaChange store(TableDescriptor changed) {
+    return SchemaChange.of(catalog.with(changed.withVersion(changed.version() + 1)));
+  }
+
+  public static ColumnDescriptor column(TableDescriptor table, SqlIdentifier name) {
+    return table
+        .column(last(name))
+        .filter(column -> column.state().isPublic() && !column.hidden())
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.UNDEFINED_COLUMN,
+                "column \"%s\" of relation \"%s\" does not exist"
+                    .formatted(last(name), table.name())));
+  }
+
+  public static SqlException unsupported(AlterAction action) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED,
+        "this form of ALTER is not supported yet: " + action.getClass().getSimpleName());
+  }
+
+  /** Whom ALTER ... OWNER TO may name: oneself, or a role that one is a member of. */
+  public Owner newOwner(SqlIdentifier name) {
+    String owner = roleName(name);
+    requireMember(owner);
+    return Owner.named(owner);
+  }
+
+  /// The id under which the current user owns objects.
+  public long userId() {
+    return ownerId(user);
+  }
+
+  /// A trusted user without a role acts as the bootstrap superuser.
+  public long ownerId(String role) {
+    return catalog.role(role).map(RoleDescriptor::id).orElse(RoleDescriptor.BOOTSTRAP_ID);
   }
 }

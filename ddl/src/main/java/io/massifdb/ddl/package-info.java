@@ -1,17 +1,16 @@
-/**
- * CREATE, ALTER and DROP, and the catalog's life in the cluster.
- *
- * <p>This package and those named after kinds of objects are pure. {@link DdlStatements} takes a
- * statement and a catalog snapshot, and returns a {@link SchemaChange}: the next snapshot, and what
- * must follow in the data. The session keeps that snapshot until it commits, and does the work.
- *
- * <p>{@code store} validates a transaction's changes against concurrent ones, writes the
- * descriptors and announces them to all nodes. DDL must resolve by name, in the snapshot that it is
- * given, each object that it makes something depend on: those lookups are what is validated. {@code
- * lease} tracks which transactions use which version, and {@code lock} keeps DDL and the users of
- * its objects apart. {@code job} holds what goes on after the statement, such as index builds and
- * the removal of dropped data.
- */
+/// CREATE, ALTER and DROP, and the catalog's life in the cluster.
+///
+/// A statement takes a [DdlContext] and returns a [SchemaChange]: the next catalog snapshot, and
+/// what must follow in the data. The session keeps that snapshot until it commits, and does the
+/// work. The packages that compute changes do no I/O. Lowest first: this one, `definition`, one
+/// package per kind of object, `cascade`, the kinds whose removal cascades (`routine`,
+/// `extension`), and `statement`.
+///
+/// `store` validates a transaction's changes against concurrent ones, writes the descriptors and
+/// announces them to all nodes. DDL must resolve by name, in the snapshot that it is given, each
+/// object that it makes something depend on: those lookups are what is validated. `lease` tracks
+/// which transactions use which version, `lock` keeps DDL and the users of its objects apart, and
+/// `gc` removes dropped data.
 @NullMarked
 package io.massifdb.ddl;
 

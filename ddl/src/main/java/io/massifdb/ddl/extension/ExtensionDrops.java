@@ -9,8 +9,9 @@ import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
 import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.cascade.Dependencies;
+import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.extension.Extension;
 import io.massifdb.sqlfrontend.dependency.DependencyGraph;
@@ -74,7 +75,7 @@ public final class ExtensionDrops {
       context = context.with(without(each, true, context).catalog());
     }
     for (Relation relation : relations) {
-      context = context.with(Dependents.withoutPartsOf(relation.id(), dropped, context));
+      context = context.with(Dependencies.withoutPartsOf(relation.id(), dropped, context));
     }
     return context;
   }

@@ -10,12 +10,11 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.extension.Installations;
 import io.massifdb.catalog.extension.InstalledExtension;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.cascade.Cascades;
+import io.massifdb.ddl.cascade.CompositeCascades;
 import io.massifdb.ddl.grant.DefaultGrants;
-import io.massifdb.ddl.role.Owners;
-import io.massifdb.ddl.type.CompositeCascades;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.extension.Extension;
@@ -93,7 +92,7 @@ public final class Extensions {
             extension,
             schemaId(schema, extension, context),
             extension.comment(),
-            active.test(FormatFeature.OWNERS_BY_ID) ? Owners.idOfUser(context) : 0);
+            active.test(FormatFeature.OWNERS_BY_ID) ? context.userId() : 0);
     return DefaultGrants.forExtension(context).then(install(installed, context));
   }
 

@@ -18,7 +18,6 @@ import io.massifdb.catalog.privilege.DefaultPrivileges.Kind;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.role.Owners;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -191,7 +190,7 @@ public final class DefaultGrants {
 
   /** Warns if the user's defaults would keep the objects of a new extension from other roles. */
   public static SchemaChange forExtension(DdlContext context) {
-    long roleId = Owners.idOfUser(context);
+    long roleId = context.userId();
     boolean withheld =
         Each.any(
             context.database().defaultPrivileges(),

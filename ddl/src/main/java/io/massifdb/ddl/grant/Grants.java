@@ -15,12 +15,10 @@ import io.massifdb.catalog.privilege.LanguagePrivileges;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.GrantAuthority;
-import io.massifdb.ddl.GrantAuthority.Permit;
-import io.massifdb.ddl.GrantAuthority.Target;
-import io.massifdb.ddl.GrantAuthority.Wanted;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.ddl.grant.GrantAuthority.Permit;
+import io.massifdb.ddl.grant.GrantAuthority.Target;
+import io.massifdb.ddl.grant.GrantAuthority.Wanted;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.FormatFeature;
@@ -339,7 +337,7 @@ public final class Grants {
         }
       }
       for (SqlIdentifier column : privilege.columns()) {
-        int id = TableAlterations.column(java.util.Objects.requireNonNull(table), column).id();
+        int id = DdlContext.column(java.util.Objects.requireNonNull(table), column).id();
         if (name.equals("all")) {
           OF_COLUMNS.forEach(each -> wanted.add(new Wanted(each, id)));
         } else {

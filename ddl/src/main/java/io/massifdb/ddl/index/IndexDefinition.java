@@ -1,8 +1,11 @@
 package io.massifdb.ddl.index;
 
+import static io.massifdb.ddl.DdlContext.column;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
@@ -12,10 +15,10 @@ import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.ColumnTypes;
-import io.massifdb.ddl.table.ExpressionColumns;
-import io.massifdb.ddl.table.TableDefinition;
+import io.massifdb.ddl.column.ColumnTypes;
+import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.Shards;
@@ -112,7 +115,7 @@ public final class IndexDefinition {
         column = column(table, named);
       }
       if (!IndexMethod.isInverted(statement.method())) {
-        TableDefinition.requireKeyType(column);
+        ColumnTypes.requireKeyType(column);
         if (exclusion != null) {
           OrderedClasses.requireNoEffect(element, column.type(), false);
         }
@@ -288,5 +291,26 @@ public final class IndexDefinition {
         .orElseThrow(() ->
             new SqlException(
                 SqlState.UNDEFINED_COLUMN, "column \"" + last(name) + "\" does not exist"));
+  }
+
+  /** The index of a deferrable key does not find them while it is built. */
+  public static SchemaChange.NewCheck duplicates(
+      TableDescriptor table, IndexDescriptor index, CatalogSnapshot catalog) {
+    List<String> columns =
+        index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
+    String counted =
+        index.nullsNotDistinct()
+            ? "true"
+            : "pg_catalog.num_nulls("
+                + String.join(", ", columns)
+                + ")"
+                + KeyComparison.EQUALS
+                + "0";
+    return new SchemaChange.NewCheck(
+        table.id(),
+        "EXISTS (SELECT FROM %s WHERE %s GROUP BY %s HAVING count(*) > 1)"
+            .formatted(Names.qualified(table, catalog), counted, String.join(", ", columns)),
+        new SqlException(
+            SqlState.UNIQUE_VIOLATION, "could not create unique index \"" + index.name() + "\""));
   }
 }

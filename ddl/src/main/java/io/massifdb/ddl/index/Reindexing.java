@@ -13,8 +13,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.ExpressionColumns;
-import io.massifdb.ddl.table.TableParts;
+import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -160,7 +159,7 @@ public final class Reindexing {
               .then(SchemaChange.of(change.catalog().with(table)))
               .with(new SchemaChange.NewIndex(table.id(), id));
       if (index.isDeferrableKey() && !index.excludes()) {
-        change = change.with(TableParts.duplicates(table, index, change.catalog()));
+        change = change.with(IndexDefinition.duplicates(table, index, change.catalog()));
       }
       if (statement.verbose()) {
         notice("rebuilding index \"" + index.name() + "\"");

@@ -1,9 +1,9 @@
 package io.massifdb.ddl.lease;
 
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * change is a compare-and-set: a fence is either prolonged or broken, never both.
  */
 public final class FenceEntries {
+  private static final Key FENCES = Key.of(0x01, 0x74);
+
   private final MetaEntries entries;
 
   /**
@@ -39,13 +41,13 @@ public final class FenceEntries {
   }
 
   private static Key key(long tableId) {
-    return CatalogKeys.fence(tableId);
+    return Keys.append(FENCES, ByteBuffer.allocate(8).putLong(tableId).array());
   }
 
   /** All of them, dead ones too. */
   public Map<Long, FenceEntry> all() {
     Map<Long, FenceEntry> all = new TreeMap<>();
-    for (KeyValue pair : entries.scan(CatalogKeys.FENCES)) {
+    for (KeyValue pair : entries.scan(FENCES)) {
       byte[] value = pair.value();
       if (value != null) {
         byte[] key = pair.key().bytes();

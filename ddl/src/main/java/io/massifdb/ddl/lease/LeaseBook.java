@@ -2,8 +2,6 @@ package io.massifdb.ddl.lease;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.ChangedTables;
-import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What this node knows of the catalog and who uses it: the newest version, the leases of running
  * transactions with the tables that each has begun to use, and the fences around tables that are
- * being changed. It does nothing by itself; {@link CatalogStore} talks to the other nodes.
+ * being changed. It does nothing by itself; {@code CatalogStore} talks to the other nodes.
  *
  * <pre>
  * acquire   a transaction gets the newest version

@@ -1,8 +1,9 @@
 package io.massifdb.ddl.lease;
 
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import java.nio.ByteBuffer;
@@ -14,6 +15,8 @@ import java.util.TreeMap;
  * names the oldest version that the node may use; it covers every later one.
  */
 public final class NodeLeases {
+  private static final Key LEASES = Key.of(0x01, 0x70);
+
   private final MetaEntries entries;
 
   /**
@@ -41,12 +44,13 @@ public final class NodeLeases {
   }
 
   public void write(NodeId node, Entry entry) {
-    entries.put(CatalogKeys.lease(node), entry.encode());
+    entries.put(
+        Keys.append(LEASES, ByteBuffer.allocate(4).putInt(node.value()).array()), entry.encode());
   }
 
   public Map<NodeId, Entry> all() {
     Map<NodeId, Entry> all = new TreeMap<>();
-    for (KeyValue pair : entries.scan(CatalogKeys.LEASES)) {
+    for (KeyValue pair : entries.scan(LEASES)) {
       byte[] value = pair.value();
       if (value != null) {
         byte[] key = pair.key().bytes();

@@ -1,6 +1,5 @@
 package io.massifdb.ddl.lock;
 
-import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -13,6 +12,8 @@ import java.util.UUID;
 ///
 /// @param scope the database of an advisory lock, or the object within which a name is unique
 public record LockName(Kind kind, long scope, long id) {
+  static final Key LOCKS = Key.of(0x01, 0x7B);
+
   public enum Kind {
     /// A table, a view or another object of the catalog.
     OBJECT(1),
@@ -36,9 +37,7 @@ public record LockName(Kind kind, long scope, long id) {
 
   /// The keys of the names that have a fast path.
   static final KeySpan WITH_FAST_PATH =
-      new KeySpan(
-          CatalogKeys.LOCKS,
-          Keys.append(CatalogKeys.LOCKS, new byte[] {(byte) Kind.DEFINITION.code}));
+      new KeySpan(LOCKS, Keys.append(LOCKS, new byte[] {(byte) Kind.DEFINITION.code}));
 
   public static LockName object(long id) {
     return new LockName(Kind.OBJECT, 0, id);
@@ -84,12 +83,11 @@ public record LockName(Kind kind, long scope, long id) {
   /// Where the system range keeps the lock's queue.
   public Key key() {
     return Keys.append(
-        CatalogKeys.LOCKS,
-        ByteBuffer.allocate(17).put((byte) kind.code).putLong(scope).putLong(id).array());
+        LOCKS, ByteBuffer.allocate(17).put((byte) kind.code).putLong(scope).putLong(id).array());
   }
 
   public static LockName of(Key key) {
-    ByteBuffer rest = ByteBuffer.wrap(key.bytes()).position(CatalogKeys.LOCKS.length());
+    ByteBuffer rest = ByteBuffer.wrap(key.bytes()).position(LOCKS.length());
     int code = rest.get();
     return new LockName(
         Arrays.stream(Kind.values()).filter(it -> it.code == code).findFirst().orElseThrow(),

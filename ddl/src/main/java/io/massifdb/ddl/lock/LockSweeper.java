@@ -1,7 +1,6 @@
 package io.massifdb.ddl.lock;
 
 import io.massifdb.cluster.meta.MetaEntries;
-import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
@@ -113,7 +112,7 @@ final class LockSweeper {
     }
     boolean earlierHasEnded = hasPassed(earlierLeaseEnd);
     forEachQueue(
-        KeySpan.prefix(CatalogKeys.LOCKS),
+        KeySpan.prefix(LockName.LOCKS),
         (name, queue) -> {
           queue.claims().forEach(it -> stale.remove(it.id()));
           var _ =

@@ -18,11 +18,10 @@ import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
-import io.massifdb.ddl.table.TableParts;
+import io.massifdb.ddl.definition.Definitions;
+import io.massifdb.ddl.table.ForeignKeyDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -89,16 +88,15 @@ final class Attachments {
     PartitionBound bound =
         new BoundDefinition(PendingDetach.withAllBounds(parent), table.name(), context).of(written);
     SchemaChange change =
-        TableAlterations.store(
+        context.store(
             parent.withPartitioning(
                 parent
                     .partitioning()
-                    .withPartitions(scheme.with(new Partitioning.Partition(table.id(), bound)))),
-            context);
+                    .withPartitions(scheme.with(new Partitioning.Partition(table.id(), bound)))));
     change =
-        TableAlterations.store(
-            table.withPartitioning(table.partitioning().withParent(parent.id())),
-            context.with(change.catalog()));
+        context
+            .with(change.catalog())
+            .store(table.withPartitioning(table.partitioning().withParent(parent.id())));
     if (scheme.defaultPartition() != PartitionScheme.NONE) {
       TableDescriptor rest =
           context
@@ -119,14 +117,15 @@ final class Attachments {
     // Its own partitions follow in PartitionUpkeep.
     change =
         change.then(
-            TableAlterations.store(
-                PartitionTriggers.following(
-                    change.catalog().table(table.id()).orElseThrow(),
-                    TableTriggers.NONE,
-                    parent,
-                    false,
-                    context),
-                context.with(change.catalog())));
+            context
+                .with(change.catalog())
+                .store(
+                    PartitionTriggers.following(
+                        change.catalog().table(table.id()).orElseThrow(),
+                        TableTriggers.NONE,
+                        parent,
+                        false,
+                        context)));
     for (IndexDescriptor index : PartitionIndexes.of(parent)) {
       change =
           change.then(
@@ -150,10 +149,10 @@ final class Attachments {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (ForeignKey key : inheritedKeys(table, context.catalog())) {
       if (!own.removeIf(it -> isAlike(it, key))) {
-        change = change.then(TableParts.checked(context.catalog(), table, key));
+        change = change.then(ForeignKeyDefinition.checked(context.catalog(), table, key));
       }
     }
-    return change.then(TableAlterations.store(table.withForeignKeys(own), context));
+    return change.then(context.store(table.withForeignKeys(own)));
   }
 
   /// Without its own foreign keys that an ancestor has as well.
@@ -229,15 +228,14 @@ final class Attachments {
       alone = alone.withForeignKey(copy(key, context.newId().getAsLong(), name));
     }
     CatalogSnapshot catalog =
-        TableAlterations.store(
-                alone, context.with(PartitionUpkeep.unlinked(table, context.catalog())))
-            .catalog();
+        context.with(PartitionUpkeep.unlinked(table, context.catalog())).store(alone).catalog();
     SchemaChange change = SchemaChange.of(catalog);
     for (TableDescriptor ancestor : PartitionTree.ancestors(context.catalog(), table)) {
       for (TableDescriptor child : catalog.referencing(ancestor.id())) {
         for (ForeignKey key :
             Each.filter(child.foreignKeys(), it -> it.referencedTableId() == ancestor.id())) {
-          SchemaChange.NewCheck check = TableParts.checked(catalog, child, key).checks().getFirst();
+          SchemaChange.NewCheck check =
+              ForeignKeyDefinition.checked(catalog, child, key).checks().getFirst();
           change =
               change.with(
                   new SchemaChange.NewCheck(

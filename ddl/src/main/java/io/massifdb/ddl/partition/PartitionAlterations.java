@@ -11,7 +11,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -120,7 +119,7 @@ public final class PartitionAlterations {
   /// ancestor is no longer valid below.
   private static TableDescriptor withValidityOf(
       TableDescriptor ancestor, SqlIdentifier column, TableDescriptor below) {
-    int id = TableAlterations.column(ancestor, column).id();
+    int id = DdlContext.column(ancestor, column).id();
     List<String> notValid =
         ancestor.checks().stream()
             .filter(it -> !it.validated() && it.columnIds().contains(id))
@@ -233,7 +232,7 @@ public final class PartitionAlterations {
       String verb, TableDescriptor table, SqlIdentifier column) {
     return invalid(
         "cannot %s inherited column \"%s\""
-            .formatted(verb, TableAlterations.column(table, column).name()));
+            .formatted(verb, DdlContext.column(table, column).name()));
   }
 
   private static void requireKeyKept(TableDescriptor table, AlterAction action) {

@@ -7,8 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.ExpressionColumns;
-import io.massifdb.ddl.table.TableAlterations;
+import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.table.TableParts;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -74,8 +73,7 @@ public final class PartitionIndexes {
       TableDescriptor table, IndexDescriptor part, IndexDescriptor whole, DdlContext context) {
     Map<Long, Long> links = new TreeMap<>(table.partitioning().parentIndexes());
     links.put(part.oid(), whole.oid());
-    return TableAlterations.store(
-        table.withPartitioning(table.partitioning().withParentIndexes(links)), context);
+    return context.store(table.withPartitioning(table.partitioning().withParentIndexes(links)));
   }
 
   /// ALTER INDEX ... ATTACH PARTITION.
@@ -117,9 +115,9 @@ public final class PartitionIndexes {
       if (part != null) {
         catalog = withoutParts(found, part.oid(), context.with(catalog));
         catalog =
-            TableAlterations.store(
-                    ExpressionColumns.withoutUnused(found.withoutIndex(part.id())),
-                    context.with(catalog))
+            context
+                .with(catalog)
+                .store(ExpressionColumns.withoutUnused(found.withoutIndex(part.id())))
                 .catalog();
       }
     }

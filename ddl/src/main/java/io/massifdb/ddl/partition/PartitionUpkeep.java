@@ -9,7 +9,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -118,7 +117,7 @@ public final class PartitionUpkeep {
         followed = Attachments.withoutRepeatedKeys(followed, change.catalog());
       }
       if (!followed.equals(below)) {
-        change = change.then(TableAlterations.store(followed, context.with(change.catalog())));
+        change = change.then(context.with(change.catalog()).store(followed));
       }
     }
     return change;

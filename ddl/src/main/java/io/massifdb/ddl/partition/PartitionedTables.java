@@ -9,9 +9,9 @@ import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.column.ColumnTypes;
+import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.index.OrderedClasses;
-import io.massifdb.ddl.table.ColumnTypes;
-import io.massifdb.ddl.table.ExpressionColumns;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -177,7 +177,7 @@ public final class PartitionedTables {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION, "cannot use generated column in partition key");
     }
-    TableDefinition.requireKeyType(key);
+    ColumnTypes.requireKeyType(key);
     if (strategy == Partitioning.Strategy.HASH && !PartitionHash.accepts(key.type())) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,

@@ -10,7 +10,6 @@ import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.PolicyStatement;
@@ -51,8 +50,8 @@ public final class Policies {
 
   public static SchemaChange set(
       TableDescriptor table, Statement.AlterAction.SetRowSecurity set, DdlContext context) {
-    return TableAlterations.store(
-        table(table).properties().security().with(set.option(), set.on()).on(table), context);
+    return context.store(
+        table(table).properties().security().with(set.option(), set.on()).on(table));
   }
 
   public static SchemaChange set(
@@ -69,7 +68,7 @@ public final class Policies {
     TableProperties.CheckOption check = set.checkOption();
     TableDescriptor changed =
         view.withProperties(check == null ? properties : properties.withCheckOption(check));
-    return CheckOptions.warned(TableAlterations.store(changed, context), changed);
+    return CheckOptions.warned(context.store(changed), changed);
   }
 
   /// The table without the policy and its comment.
@@ -148,21 +147,20 @@ public final class Policies {
     requireFree(rename.newName());
     Policy renamed = existing(rename.name(), table).withName(rename.newName());
     TableProperties old = table.properties();
-    return TableAlterations.store(
+    return context.store(
         table.withProperties(
             old.withSecurity(security.with(renamed))
                 .withComment(COMMENT_KIND, rename.name(), null)
                 .withComment(
                     COMMENT_KIND,
                     rename.newName(),
-                    old.comment(COMMENT_KIND, rename.name()).orElse(null))),
-        context);
+                    old.comment(COMMENT_KIND, rename.name()).orElse(null))));
   }
 
   private SchemaChange drop(PolicyStatement.Drop drop) {
     return drop.ifExists() && security.policy(drop.name()).isEmpty()
         ? skipped("policy \"%s\" for relation \"%s\"".formatted(drop.name(), drop.table()), context)
-        : TableAlterations.store(without(existing(drop.name(), table), table), context);
+        : context.store(without(existing(drop.name(), table), table));
   }
 
   private void requireFree(String name) {
@@ -191,7 +189,7 @@ public final class Policies {
     String check = clauses.checkSql();
     policy = using == null ? policy : policy.withUsing(stored(using));
     policy = check == null ? policy : policy.withCheck(stored(check));
-    SchemaChange change = TableAlterations.store(security.with(policy).on(table), context);
+    SchemaChange change = context.store(security.with(policy).on(table));
     return clauses.roles().size() > 1 && policy.roleIds().contains(Privilege.PUBLIC)
         ? change.with(
             new SchemaChange.Notice("01000", "ignoring specified roles other than PUBLIC"))

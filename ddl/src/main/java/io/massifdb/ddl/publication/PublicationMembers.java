@@ -12,7 +12,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.PublicationChange;
@@ -137,7 +136,7 @@ final class PublicationMembers {
   private static List<Integer> columnIds(TableDescriptor table, List<SqlIdentifier> names) {
     Set<Integer> ids = new TreeSet<>();
     for (SqlIdentifier name : names) {
-      ColumnDescriptor column = TableAlterations.column(table, name);
+      ColumnDescriptor column = DdlContext.column(table, name);
       if (column.isGenerated()) {
         throw new SqlException(
             SqlState.INVALID_COLUMN_REFERENCE,

@@ -17,88 +17,22 @@ import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Dependencies;
-import io.massifdb.ddl.Drops;
-import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.extension.ExtensionDrops;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.GrantChains;
-import io.massifdb.ddl.policy.Policies;
-import io.massifdb.ddl.publication.Publications;
-import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.DomainType;
-import io.massifdb.sqlfrontend.tree.Statement;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
-import org.apache.calcite.sql.SqlIdentifier;
 
 /** What a role owns and may: REASSIGN OWNED, DROP OWNED, and whether the role can go. */
 public final class Owners {
   private Owners() {}
 
-  public static SchemaChange owned(Statement.Owned statement, DdlContext context) {
-    CatalogSnapshot catalog = context.catalog();
-    for (SqlIdentifier name : statement.roles()) {
-      RoleDescriptor role = context.role(context.roleName(name));
-      SqlIdentifier newOwner = statement.newOwner();
-
-      catalog =
-          newOwner == null
-              ? withoutPrivileges(
-                  dropped(role, statement.cascade(), context.with(catalog)), role, context.rights())
-              : handedOver(role, context.roleName(newOwner), context.with(catalog));
-    }
-    return SchemaChange.of(catalog);
-  }
-
-  private static CatalogSnapshot dropped(RoleDescriptor role, boolean cascade, DdlContext context) {
-    CatalogSnapshot catalog =
-        Publications.withoutOwned(role, context.databaseId(), context.catalog());
-    // Types go last, when the tables and routines that use them are gone.
-    List<Relation> own =
-        context.catalog().relations().stream()
-            .filter(it -> it.databaseId() == context.databaseId() && it.owner().is(role))
-            .sorted(Comparator.comparing(it -> it instanceof TypeDescriptor))
-            .toList();
-    Set<Long> leaving = new TreeSet<>();
-    own.stream().filter(it -> !hasDefault(it)).forEach(it -> leaving.add(it.id()));
-    if (!cascade) {
-      Dependencies.requireNoOtherDependents(leaving, catalog);
-    }
-    for (Relation relation : own) {
-      Relation present = catalog.relation(relation.id()).orElse(null);
-      if (present != null) {
-        catalog = Dependencies.withoutRelation(present, cascade, leaving, context.with(catalog));
-      }
-    }
-    catalog = Policies.withoutRole(role.id(), context.databaseId(), catalog);
-    catalog = ExtensionDrops.withoutOwner(role, cascade, context.with(catalog));
-    catalog = ExtensionDrops.withoutExtensionsOf(role.id(), cascade, context.with(catalog));
-    catalog = CollationDefinitions.withoutOwned(role.id(), cascade, context.with(catalog));
-    for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
-      if (schema.owner().is(role)) {
-        catalog = Drops.withoutSchema(schema, cascade, context.with(catalog));
-      }
-    }
-    return catalog;
-  }
-
-  /** Such a domain would go with what its default calls, and take others' columns along. */
-  private static boolean hasDefault(Relation relation) {
-    DomainType domain = relation instanceof TypeDescriptor it ? it.type().domain() : null;
-    return domain != null && domain.defaultSql() != null;
-  }
-
   /// REASSIGN OWNED: the role's objects in this database, and its databases.
-  private static CatalogSnapshot handedOver(RoleDescriptor role, String heir, DdlContext context) {
-    long heirId = idOf(heir, context.catalog());
+  public static CatalogSnapshot handedOver(RoleDescriptor role, String heir, DdlContext context) {
+    long heirId = context.ownerId(heir);
     LongUnaryOperator owner = id -> id == role.id() ? heirId : id;
     CatalogSnapshot catalog =
         reassigned(role, Owner.named(heir), context.databaseId(), context.catalog());
@@ -134,16 +68,6 @@ public final class Owners {
         : catalog.with(database.withInstallations(changed));
   }
 
-  /// The id under which the current user owns objects.
-  public static long idOfUser(DdlContext context) {
-    return idOf(context.user(), context.catalog());
-  }
-
-  /// A trusted user without a role acts as the bootstrap superuser.
-  private static long idOf(String user, CatalogSnapshot catalog) {
-    return catalog.role(user).map(RoleDescriptor::id).orElse(RoleDescriptor.BOOTSTRAP_ID);
-  }
-
   /// Changes the owner of the role's objects in a database, but not that of the database itself.
   private static CatalogSnapshot reassigned(
       RoleDescriptor role, Owner heir, long databaseId, CatalogSnapshot catalog) {
@@ -167,7 +91,7 @@ public final class Owners {
   }
 
   /** Nothing is granted to the role or by it any more, in any database. */
-  private static CatalogSnapshot withoutPrivileges(
+  public static CatalogSnapshot withoutPrivileges(
       CatalogSnapshot catalog, RoleDescriptor role, Rights rights) {
     GrantChains chains = new GrantChains(rights, Owner.NOBODY);
     CatalogSnapshot result = catalog;
@@ -259,12 +183,5 @@ public final class Owners {
       case RoutineDescriptor routine -> routine.privileges();
       case TypeDescriptor type -> type.privileges();
     };
-  }
-
-  /** Whom ALTER ... OWNER TO may name: oneself, or a role that one is a member of. */
-  public static Owner newOwner(SqlIdentifier name, DdlContext context) {
-    String owner = context.roleName(name);
-    context.requireMember(owner);
-    return Owner.named(owner);
   }
 }

@@ -5,13 +5,12 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.Cascades;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Dependencies;
-import io.massifdb.ddl.GrantAuthority;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.cascade.Cascades;
+import io.massifdb.ddl.cascade.Dependencies;
+import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.ddl.grant.Grants;
-import io.massifdb.ddl.role.Owners;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
@@ -72,7 +71,7 @@ public final class Routines {
             : moved(routine.withName(schemaId, routine.name()), context);
       }
       case RoutineChange.SetOwner it -> {
-        Owner owner = Owners.newOwner(it.owner(), context);
+        Owner owner = context.newOwner(it.owner());
         if (!context.rights().isUnrestricted()) {
           requireCreate(context.rights().ofRole(owner.name(context.catalog())), routine);
         }

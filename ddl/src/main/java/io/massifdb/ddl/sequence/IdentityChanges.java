@@ -1,7 +1,6 @@
 package io.massifdb.ddl.sequence;
 
-import static io.massifdb.ddl.table.TableAlterations.column;
-import static io.massifdb.ddl.table.TableAlterations.store;
+import static io.massifdb.ddl.DdlContext.column;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -56,14 +55,15 @@ public final class IdentityChanges {
             table.id(),
             column.id(),
             context);
-    return store(
-        table.withColumn(
-            column.id(),
-            it ->
-                it.withFilling(add.filling())
-                    .withDefault(Sequences.nextValue(sequence))
-                    .withOwnedSequence(sequence.id())),
-        context.with(context.catalog().with(sequence)));
+    return context
+        .with(context.catalog().with(sequence))
+        .store(
+            table.withColumn(
+                column.id(),
+                it ->
+                    it.withFilling(add.filling())
+                        .withDefault(Sequences.nextValue(sequence))
+                        .withOwnedSequence(sequence.id())));
   }
 
   public static SchemaChange set(
@@ -83,7 +83,7 @@ public final class IdentityChanges {
       restarts = Sequences.alter(sequence, options, context);
       catalog = restarts.catalog();
     }
-    return restarts.then(store(changed, context.with(catalog)));
+    return restarts.then(context.with(catalog).store(changed));
   }
 
   public static SchemaChange drop(
@@ -96,14 +96,15 @@ public final class IdentityChanges {
               .formatted(DdlContext.last(name), table.name()));
     }
     ColumnDescriptor column = identity(table, name);
-    return store(
-        table.withColumn(
-            column.id(),
-            it ->
-                it.withFilling(ColumnDescriptor.Filling.DEFAULT)
-                    .withDefault(null)
-                    .withOwnedSequence(0)),
-        context.with(context.catalog().withoutRelation(column.ownedSequenceId())));
+    return context
+        .with(context.catalog().withoutRelation(column.ownedSequenceId()))
+        .store(
+            table.withColumn(
+                column.id(),
+                it ->
+                    it.withFilling(ColumnDescriptor.Filling.DEFAULT)
+                        .withDefault(null)
+                        .withOwnedSequence(0)));
   }
 
   private static ColumnDescriptor identity(TableDescriptor table, SqlIdentifier name) {

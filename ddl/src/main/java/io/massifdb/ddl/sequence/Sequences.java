@@ -11,7 +11,6 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
@@ -186,7 +185,7 @@ public final class Sequences {
           "sequence must have same owner as table it is linked to");
     }
     return sequence.ownedBy(
-        table.id(), TableAlterations.column(table, owner.getComponent(width - 1)).id());
+        table.id(), DdlContext.column(table, owner.getComponent(width - 1)).id());
   }
 
   private static SequenceDescriptor changed(

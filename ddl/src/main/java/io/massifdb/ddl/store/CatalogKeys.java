@@ -6,25 +6,20 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.ddl.job.DroppedData;
-import io.massifdb.ddl.job.PendingLoads;
-import io.massifdb.ddl.job.SchemaJob;
-import io.massifdb.ddl.lease.FenceEntries;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
-import io.massifdb.kvapi.NodeId;
 import java.nio.ByteBuffer;
 
 /**
  * Where the catalog lies. Versioned (area {@code Keys.CATALOG_START}): {@code 01} version, {@code
  * 02} + begin timestamp: only ever deleted, as a DDL transaction's first write, {@code 03} + slot:
  * {@link CatalogLog}, {@code 10..14} + id: databases, schemas, relations, roles, the cluster,
- * {@code 20} + prefix: rows that were dropped but still take space ({@link DroppedData}).
+ * {@code 20} + prefix: rows that were dropped but still take space ({@code DroppedData}).
  * Unversioned (system area): {@code 70} + node: descriptor leases, {@code 71} row id blocks, {@code
- * 72} + sequence id: last value of a sequence, {@code 74} + table id: fences ({@link
- * FenceEntries}), {@code 75} blocks of ids, {@code 76} + id: jobs ({@link SchemaJob}), {@code 7A} +
- * table id + index id: {@link PendingLoads}, {@code 7B} + lock: its queue.
+ * 72} + sequence id: last value of a sequence, {@code 74} + table id: fences ({@code
+ * FenceEntries}), {@code 75} blocks of ids, {@code 76} + id: jobs ({@code SchemaJob}), {@code 7A} +
+ * table id + index id: {@code PendingLoads}, {@code 7B} + lock: its queue.
  */
 public final class CatalogKeys {
   public static final Key VERSION = Key.of(0x03, 0x01);
@@ -37,13 +32,10 @@ public final class CatalogKeys {
   static final Key CLUSTER = Key.of(0x03, 0x14);
   public static final KeySpan OBJECTS = new KeySpan(DATABASES, Key.of(0x03, 0x15));
   public static final Key DROPPED = Key.of(0x03, 0x20);
-  public static final Key LEASES = Key.of(0x01, 0x70);
   public static final Key ROW_IDS = Key.of(0x01, 0x71);
   static final Key SEQUENCES = Key.of(0x01, 0x72);
-  public static final Key FENCES = Key.of(0x01, 0x74);
   public static final Key JOBS = Key.of(0x01, 0x76);
   public static final Key LOADS = Key.of(0x01, 0x7A);
-  public static final Key LOCKS = Key.of(0x01, 0x7B);
   public static final Key LAST_ID = Key.of(0x01, 0x75);
 
   private CatalogKeys() {}
@@ -68,14 +60,6 @@ public final class CatalogKeys {
   public static long idOf(Key object) {
     byte[] bytes = object.bytes();
     return ByteBuffer.wrap(bytes, bytes.length - 8, 8).getLong();
-  }
-
-  public static Key lease(NodeId node) {
-    return Keys.append(LEASES, ByteBuffer.allocate(4).putInt(node.value()).array());
-  }
-
-  public static Key fence(long tableId) {
-    return Keys.append(FENCES, longBytes(tableId));
   }
 
   public static Key job(long id) {

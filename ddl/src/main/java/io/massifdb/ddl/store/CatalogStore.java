@@ -3,7 +3,6 @@ package io.massifdb.ddl.store;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.ClusterVersion;
-import io.massifdb.ddl.job.SchemaJobs;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.LeaseBook;

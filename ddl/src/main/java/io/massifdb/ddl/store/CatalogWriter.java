@@ -9,7 +9,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.cluster.version.ClusterVersion;
-import io.massifdb.ddl.job.DroppedPrefixes;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;

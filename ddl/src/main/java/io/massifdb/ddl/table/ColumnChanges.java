@@ -1,33 +1,25 @@
 package io.massifdb.ddl.table;
 
+import static io.massifdb.ddl.DdlContext.column;
 import static io.massifdb.ddl.DdlContext.last;
-import static io.massifdb.ddl.table.TableAlterations.change;
-import static io.massifdb.ddl.table.TableAlterations.column;
-import static io.massifdb.ddl.table.TableAlterations.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.Definition;
-import io.massifdb.catalog.dependency.StoredText;
-import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.ForeignKey;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Dependencies;
-import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.policy.Policies;
+import io.massifdb.ddl.column.ConstantDefaults;
+import io.massifdb.ddl.column.GeneratedColumnRules;
+import io.massifdb.ddl.column.RowConstants;
+import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.ddl.type.Domains;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -36,6 +28,7 @@ import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class ColumnChanges {
   private ColumnChanges() {}
 
-  static SchemaChange add(TableDescriptor table, AlterAction.AddColumn add, DdlContext context) {
+  public static SchemaChange add(
+      TableDescriptor table, AlterAction.AddColumn add, DdlContext context) {
     ColumnDefinition definition = add.column();
     String name = last(definition.name());
     if (table.column(name).isPresent()) {
@@ -151,162 +145,7 @@ public final class ColumnChanges {
                 .formatted(column.name(), table.name())));
   }
 
-  public static SchemaChange drop(
-      TableDescriptor table, AlterAction.DropColumn drop, DdlContext context) {
-    String name = last(drop.column());
-    if (table.column(name).isEmpty() && drop.ifExists()) {
-      return SchemaChange.nothing(
-          context.catalog(),
-          "00000",
-          "column \"%s\" of relation \"%s\" does not exist, skipping"
-              .formatted(name, table.name()));
-    }
-    ColumnDescriptor column = column(table, drop.column());
-    RowConstants.requireNone(table, context);
-    List<String> dependants = dependants(table, column, context);
-    if (!dependants.isEmpty() && !drop.cascade()) {
-      throw new SqlException(
-          SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-          "cannot drop column %s of table %s because other objects depend on it"
-              .formatted(name, table.name()),
-          String.join("\n", dependants),
-          "Use DROP ... CASCADE to drop the dependent objects too.");
-    }
-    return withoutColumn(table, column, drop.cascade(), context);
-  }
-
-  /** With all that depends on it. */
-  public static SchemaChange withoutColumn(
-      TableDescriptor table, int columnId, DdlContext context) {
-    return withoutColumn(table, table.column(columnId), true, context);
-  }
-
-  private static SchemaChange withoutColumn(
-      TableDescriptor table, ColumnDescriptor column, boolean cascade, DdlContext context) {
-    int columnId = column.id();
-    if (Each.any(
-        table.columns(),
-        it -> table.primary().uses(it.id()) && (it.id() == columnId || reads(it, column)))) {
-      CatalogSnapshot keyless = KeyChange.dropWithColumn(table, cascade, context).catalog();
-      return withoutColumn(
-          keyless.table(table.id()).orElseThrow(), columnId, context.with(keyless));
-    }
-    CatalogSnapshot catalog = context.catalog();
-    for (ColumnDescriptor other : table.columns()) {
-      if (other.id() == columnId || reads(other, column)) {
-
-        catalog = Dependents.without(table.id(), other.id(), context.with(catalog));
-        catalog = Dependencies.withoutReferencesTo(table, other.id(), catalog);
-      }
-    }
-    catalog =
-        store(
-                ExpressionColumns.withoutUnused(
-                    without(catalog.table(table.id()).orElse(table), column)),
-                context.with(catalog))
-            .catalog();
-    for (SequenceDescriptor owned : catalog.ownedSequences(table.id(), columnId)) {
-      catalog =
-          Dependents.without(owned.id(), 0, context.with(catalog.withoutRelation(owned.id())));
-    }
-    return SchemaChange.of(catalog);
-  }
-
-  private static List<String> dependants(
-      TableDescriptor table, ColumnDescriptor column, DdlContext context) {
-    CatalogSnapshot catalog = context.catalog();
-    String object = "column " + column.name() + " of table " + table.name();
-    String what = " depends on " + object;
-    List<String> found =
-        new ArrayList<>(Dependents.lines(Dependents.ofColumn(table, column.id(), catalog), object));
-    found.addAll(Dependents.lines(Dependents.triggersOf(table, column.id()), object));
-    for (SequenceDescriptor sequence : catalog.ownedSequences(table.id(), column.id())) {
-      List<Definition> others =
-          catalog.dependents(sequence.id()).stream()
-              .filter(it ->
-                  it.owner().id() != table.id()
-                      || it.kind() != Definition.Kind.DEFAULT
-                      || it.number() != column.id())
-              .toList();
-      found.addAll(Dependents.lines(others, "sequence " + sequence.name()));
-    }
-    for (TableDescriptor child : context.catalog().referencing(table.id())) {
-      for (ForeignKey key : child.foreignKeys()) {
-        if (key.referencedTableId() == table.id()
-            && key.referencedColumnIds().contains(column.id())
-            && child.id() != table.id()) {
-          found.add("constraint " + key.name() + " on table " + child.name() + what);
-        }
-      }
-    }
-    for (IndexDescriptor index : table.indexes()) {
-      if (index.excludes()
-          && !index.uses(column.id())
-          && table.columns().stream()
-              .anyMatch(it -> index.uses(it.id()) && it.hidden() && reads(it, column))) {
-        found.add("constraint " + index.name() + " on table " + table.name() + what);
-      }
-    }
-    for (ColumnDescriptor other : table.columns()) {
-      if (reads(other, column) && !other.hidden()) {
-        found.add("column " + other.name() + " of table " + table.name() + what);
-      }
-    }
-    return found;
-  }
-
-  static boolean reads(ColumnDescriptor generated, ColumnDescriptor column) {
-    String sql = generated.defaultSql();
-    return generated.isGenerated()
-        && sql != null
-        && StoredText.ownColumns(sql).contains(column.id());
-  }
-
-  /** The column goes with all that needs it: indexes, checks, generated columns, references. */
-  private static TableDescriptor without(TableDescriptor table, ColumnDescriptor column) {
-    TableDescriptor result = table;
-    for (Definition each : Definition.of(table)) {
-      if (each.isOfPolicy() && each.dependsOn(table.id(), column.id())) {
-        result = Policies.without(each.policy(), result);
-      }
-    }
-    for (ColumnDescriptor other : table.columns()) {
-      if (reads(other, column)) {
-        result = without(result, other);
-      }
-    }
-    int id = column.id();
-    List<IndexDescriptor> indexes =
-        result.indexes().stream().filter(index -> !index.uses(id)).toList();
-    List<CheckConstraint> checks =
-        result.checks().stream().filter(it -> !it.columnIds().contains(id)).toList();
-    List<Trigger> triggers = Each.map(Dependents.triggersOf(result, id), Definition::trigger);
-    result =
-        result
-            .withTriggers(result.triggers().without(triggers::contains))
-            .withIndexes(indexes)
-            .withChecks(checks)
-            .withForeignKeys(
-                result.foreignKeys().stream().filter(it -> !it.columnIds().contains(id)).toList());
-    return ExpressionColumns.without(result, column);
-  }
-
-  /**
-   * Rows address their columns by position, so a dropped one keeps its place, under no name of the
-   * user's.
-   */
-  static ColumnDescriptor dropped(ColumnDescriptor column) {
-    return column
-        .withName("........dropped." + column.id() + "........")
-        .withNullable(true)
-        .withDefault(null)
-        .withFilling(ColumnDescriptor.Filling.DEFAULT)
-        .withOwnedSequence(0)
-        .withHidden(true)
-        .withState(SchemaState.DELETE_ONLY);
-  }
-
-  static SchemaChange rename(
+  public static SchemaChange rename(
       TableDescriptor table, SqlIdentifier column, String newName, DdlContext context) {
     SchemaChange change =
         change(
@@ -329,7 +168,7 @@ public final class ColumnChanges {
     return change;
   }
 
-  static SchemaChange setDefault(
+  public static SchemaChange setDefault(
       TableDescriptor table,
       SqlIdentifier name,
       Statement.@Nullable Expression value,
@@ -347,7 +186,7 @@ public final class ColumnChanges {
     return change(table, name, it -> it.withDefault(value == null ? null : value.sql()), context);
   }
 
-  static SchemaChange setNotNull(
+  public static SchemaChange setNotNull(
       TableDescriptor table, SqlIdentifier name, boolean notNull, DdlContext context) {
     ColumnDescriptor column = column(table, name);
     boolean key = table.primaryKey().filter(it -> it.columnIds().contains(column.id())).isPresent();
@@ -366,7 +205,7 @@ public final class ColumnChanges {
     return notNull && column.nullable() ? stored.with(notNullCheck(table, column)) : stored;
   }
 
-  static SchemaChange dropExpression(
+  public static SchemaChange dropExpression(
       TableDescriptor table, SqlIdentifier name, boolean ifExists, DdlContext context) {
     ColumnDescriptor column = column(table, name);
     if (!column.isGenerated()) {
@@ -383,5 +222,13 @@ public final class ColumnChanges {
         name,
         it -> it.withDefault(null).withFilling(ColumnDescriptor.Filling.DEFAULT),
         context);
+  }
+
+  private static SchemaChange change(
+      TableDescriptor table,
+      SqlIdentifier name,
+      UnaryOperator<ColumnDescriptor> change,
+      DdlContext context) {
+    return context.store(table.withColumn(column(table, name).id(), change));
   }
 }

@@ -1,7 +1,6 @@
 package io.massifdb.ddl.table;
 
-import static io.massifdb.ddl.table.TableAlterations.column;
-import static io.massifdb.ddl.table.TableAlterations.store;
+import static io.massifdb.ddl.DdlContext.column;
 
 import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
@@ -13,10 +12,13 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Definitions;
-import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.column.ExpressionColumns;
+import io.massifdb.ddl.column.GeneratedColumnRules;
+import io.massifdb.ddl.definition.Definitions;
+import io.massifdb.ddl.definition.Dependents;
+import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.index.IndexMethods;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
@@ -36,10 +38,11 @@ import java.util.Objects;
  * only the descriptor changes. Else a new column takes the old one's name and place, its values are
  * computed from the old one, and indexes over it are built anew.
  */
-final class ColumnTypeChange {
+public final class ColumnTypeChange {
   private ColumnTypeChange() {}
 
-  static SchemaChange change(TableDescriptor table, AlterAction.SetType set, DdlContext context) {
+  public static SchemaChange change(
+      TableDescriptor table, AlterAction.SetType set, DdlContext context) {
     SchemaChange change =
         retype(
             IndexColumnNames.beforeRetype(table, column(table, set.column()).id(), context),
@@ -52,13 +55,13 @@ final class ColumnTypeChange {
     return declared.codePointCollation().equals(column.codePointCollation())
         ? change
         : change.then(
-            store(changed.withColumn(column.id(), _ -> declared), context.with(change.catalog())));
+            context.with(change.catalog()).store(changed.withColumn(column.id(), _ -> declared)));
   }
 
   /**
    * USING reads the row as it was before the statement, and the columns that the statement adds.
    */
-  static void requireBindable(
+  public static void requireBindable(
       Statement.Expression using, TableDescriptor table, DdlContext before, DdlContext now) {
     try {
       before
@@ -79,7 +82,7 @@ final class ColumnTypeChange {
             .withDeclaredType(set.type())
             .codePointCollation()
             .equals(column.codePointCollation())
-        && (Each.any(table.columns(), it -> ColumnChanges.reads(it, column))
+        && (Each.any(table.columns(), it -> GeneratedColumnRules.reads(it, column))
             || Each.any(table.checks(), it -> it.columnIds().contains(column.id())));
   }
 
@@ -110,7 +113,7 @@ final class ColumnTypeChange {
           "cannot alter type of a column used in a trigger definition");
     }
     for (ColumnDescriptor other : table.columns()) {
-      if (!other.hidden() && ColumnChanges.reads(other, column)) {
+      if (!other.hidden() && GeneratedColumnRules.reads(other, column)) {
         throw new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED,
             "cannot alter type of a column used by a generated column",
@@ -126,9 +129,8 @@ final class ColumnTypeChange {
       return SchemaChange.of(context.catalog());
     }
     if (keepsValues && readsSameBytes(column.type(), set.type())) {
-      return store(
-          byName(table, column, context).withColumn(column.id(), it -> it.withType(set.type())),
-          context);
+      return context.store(
+          byName(table, column, context).withColumn(column.id(), it -> it.withType(set.type())));
     }
     if (using == null && !Casts.isAssignable(column.type(), set.type())) {
       throw new SqlException(
@@ -200,7 +202,7 @@ final class ColumnTypeChange {
   private static SchemaChange replaced(
       TableDescriptor old, ColumnDescriptor column, AlterAction.SetType set, DdlContext context) {
     TableDescriptor table =
-        ExpressionColumns.madeVirtual(old, it -> ColumnChanges.reads(it, column), context);
+        ExpressionColumns.madeVirtual(old, it -> GeneratedColumnRules.reads(it, column), context);
 
     boolean key = table.primary().columnIds().contains(column.id());
     Statement.Expression using = set.using();
@@ -215,7 +217,7 @@ final class ColumnTypeChange {
                         column,
                         using == null ? Names.quoted(column.name()) : using.sql()));
     for (ColumnDescriptor other : table.columns()) {
-      if (ColumnChanges.reads(other, column)) {
+      if (GeneratedColumnRules.reads(other, column)) {
         TableDescriptor changed = change.catalog().table(table.id()).orElseThrow();
         change =
             change.then(
@@ -236,7 +238,7 @@ final class ColumnTypeChange {
     SqlType type = context.values().type(Objects.requireNonNull(expression.defaultSql()), table);
     TableDescriptor retyped = table.withColumn(expression.id(), it -> it.withType(type));
     if (rowsAreRewritten) {
-      return store(retyped, context);
+      return context.store(retyped);
     }
     return expression.isVirtual()
         ? reindexed(retyped, expression.id(), expression.id(), context)
@@ -253,7 +255,7 @@ final class ColumnTypeChange {
     int newId = table.nextColumnId();
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     int place = columns.indexOf(old);
-    columns.set(place, ColumnChanges.dropped(old));
+    columns.set(place, ExpressionColumns.dropped(old));
     columns.add(place, old.withId(newId).withType(type).withMissing(null));
     return reindexed(
         table
@@ -284,7 +286,7 @@ final class ColumnTypeChange {
               ? moved(IndexMethods.retyped(index, from, type), nextIndexId++, from, to)
               : index);
     }
-    SchemaChange change = store(table.withIndexes(indexes), context);
+    SchemaChange change = context.store(table.withIndexes(indexes));
     for (int id = table.nextIndexId(); id < nextIndexId; id++) {
       change = change.with(new SchemaChange.NewIndex(table.id(), id));
     }
@@ -314,7 +316,7 @@ final class ColumnTypeChange {
   }
 
   /** The constraints that are left at the end of the statement must hold of all new values. */
-  static SchemaChange withConstraints(SchemaChange whole) {
+  public static SchemaChange withConstraints(SchemaChange whole) {
     SchemaChange change = whole;
     for (SchemaChange.NewValue value : whole.newValues()) {
       change = withConstraints(change, value.tableId(), value.columnId());
@@ -339,7 +341,7 @@ final class ColumnTypeChange {
     }
     for (IndexDescriptor index : table.indexes()) {
       if (index.isDeferrableKey() && !index.excludes() && index.columnIds().contains(columnId)) {
-        change = change.with(ConstraintChanges.duplicates(table, index, change.catalog()));
+        change = change.with(IndexDefinition.duplicates(table, index, change.catalog()));
       }
     }
     return change.then(ForeignKeyDefinition.checkedAnew(change.catalog(), table, columnId));

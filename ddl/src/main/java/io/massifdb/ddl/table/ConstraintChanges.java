@@ -1,11 +1,9 @@
 package io.massifdb.ddl.table;
 
+import static io.massifdb.ddl.DdlContext.column;
 import static io.massifdb.ddl.DdlContext.last;
-import static io.massifdb.ddl.table.TableAlterations.column;
-import static io.massifdb.ddl.table.TableAlterations.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -15,8 +13,9 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.column.ColumnTypes;
+import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -29,10 +28,10 @@ import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** ADD, DROP, VALIDATE, ALTER and RENAME CONSTRAINT. */
-final class ConstraintChanges {
+public final class ConstraintChanges {
   private ConstraintChanges() {}
 
-  static SchemaChange add(
+  public static SchemaChange add(
       TableDescriptor table, TableConstraint constraint, boolean notValid, DdlContext context) {
     SqlIdentifier given = constraint.name();
     if (given != null && table.hasConstraint(last(given))) {
@@ -46,10 +45,7 @@ final class ConstraintChanges {
           "constraint \"%s\" for relation \"%s\" already exists"
               .formatted(last(given), table.name()));
     }
-    if (notValid && constraint instanceof TableConstraint.Exclusion) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "EXCLUDE constraints cannot be marked NOT VALID");
-    }
+
     if (notValid && constraint instanceof TableConstraint.Exclusion) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "EXCLUDE constraints cannot be marked NOT VALID");
@@ -84,7 +80,7 @@ final class ConstraintChanges {
             .withValidated(!notValid);
     List<CheckConstraint> checks = new ArrayList<>(table.checks());
     checks.add(check);
-    SchemaChange stored = store(table.withChecks(checks), context);
+    SchemaChange stored = context.store(table.withChecks(checks));
     return notValid ? stored : stored.with(violations(table, check));
   }
 
@@ -108,7 +104,7 @@ final class ConstraintChanges {
       ColumnDescriptor column = column(table, key);
       if (column.nullable()) {
         required = required.withColumn(column.id(), it -> it.withNullable(false));
-        checks = checks.with(nulls(table, column));
+        checks = checks.with(ColumnChanges.notNullCheck(table, column));
       }
     }
     return checks.then(addKey(required, definition, true, context));
@@ -120,16 +116,6 @@ final class ConstraintChanges {
           SqlState.INVALID_TABLE_DEFINITION,
           "multiple primary keys for table \"" + table.name() + "\" are not allowed");
     }
-  }
-
-  private static SchemaChange.NewCheck nulls(TableDescriptor table, ColumnDescriptor column) {
-    return new SchemaChange.NewCheck(
-        table.id(),
-        Names.quoted(column.name()) + " IS NULL",
-        new SqlException(
-            SqlState.NOT_NULL_VIOLATION,
-            "column \"%s\" of relation \"%s\" contains null values"
-                .formatted(column.name(), table.name())));
   }
 
   private static SchemaChange addKey(
@@ -148,7 +134,7 @@ final class ConstraintChanges {
     List<IndexColumn> columns = new ArrayList<>();
     for (SqlIdentifier key : keys) {
       ColumnDescriptor column = column(table, key);
-      TableDefinition.requireKeyType(column);
+      ColumnTypes.requireKeyType(column);
       columns.add(IndexColumn.ascending(column.id()));
     }
     String name =
@@ -175,29 +161,8 @@ final class ConstraintChanges {
             .withTiming(definition.timing());
     SchemaChange added = IndexDefinition.add(context, table, index);
     return index.isDeferrableKey()
-        ? added.with(duplicates(table, index, context.catalog()))
+        ? added.with(IndexDefinition.duplicates(table, index, context.catalog()))
         : added;
-  }
-
-  /** The index of a deferrable key does not find them while it is built. */
-  static SchemaChange.NewCheck duplicates(
-      TableDescriptor table, IndexDescriptor index, CatalogSnapshot catalog) {
-    List<String> columns =
-        index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
-    String counted =
-        index.nullsNotDistinct()
-            ? "true"
-            : "pg_catalog.num_nulls("
-                + String.join(", ", columns)
-                + ")"
-                + KeyComparison.EQUALS
-                + "0";
-    return new SchemaChange.NewCheck(
-        table.id(),
-        "EXISTS (SELECT FROM %s WHERE %s GROUP BY %s HAVING count(*) > 1)"
-            .formatted(Names.qualified(table, catalog), counted, String.join(", ", columns)),
-        new SqlException(
-            SqlState.UNIQUE_VIOLATION, "could not create unique index \"" + index.name() + "\""));
   }
 
   private static SchemaChange usingIndex(
@@ -233,7 +198,7 @@ final class ConstraintChanges {
       requireNoPrimaryKey(table);
       for (int id : index.columnIds()) {
         if (table.column(id).nullable()) {
-          checks = checks.with(nulls(table, table.column(id)));
+          checks = checks.with(ColumnChanges.notNullCheck(table, table.column(id)));
           result = result.withColumn(id, it -> it.withNullable(false));
         }
       }
@@ -248,23 +213,23 @@ final class ConstraintChanges {
               .withState(SchemaState.DELETE_ONLY);
       return checks
           .then(IndexDefinition.add(context, result.withoutIndex(index.id()), rebuilt))
-          .with(duplicates(table, rebuilt, context.catalog()));
+          .with(IndexDefinition.duplicates(table, rebuilt, context.catalog()));
     }
-    return checks.then(store(result.withIndex(changed), context));
+    return checks.then(context.store(result.withIndex(changed)));
   }
 
-  static SchemaChange drop(
+  public static SchemaChange drop(
       TableDescriptor table, AlterAction.DropConstraint drop, DdlContext context) {
     String name = last(drop.constraint());
     List<CheckConstraint> checks =
         table.checks().stream().filter(check -> !check.name().equals(name)).toList();
     if (checks.size() < table.checks().size()) {
-      return store(table.withChecks(checks), context);
+      return context.store(table.withChecks(checks));
     }
     List<ForeignKey> references =
         table.foreignKeys().stream().filter(key -> !key.name().equals(name)).toList();
     if (references.size() < table.foreignKeys().size()) {
-      return store(table.withForeignKeys(references), context);
+      return context.store(table.withForeignKeys(references));
     }
     Optional<IndexDescriptor> index =
         table.indexes().stream()
@@ -298,10 +263,11 @@ final class ConstraintChanges {
   private static SchemaChange dropKey(
       TableDescriptor table, IndexDescriptor index, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = withoutReferences(table, index, cascade, context.catalog());
-    return store(
-        ExpressionColumns.withoutUnused(
-            catalog.table(table.id()).orElseThrow().withoutIndex(index.id())),
-        context.with(catalog));
+    return context
+        .with(catalog)
+        .store(
+            ExpressionColumns.withoutUnused(
+                catalog.table(table.id()).orElseThrow().withoutIndex(index.id())));
   }
 
   /**
@@ -338,16 +304,15 @@ final class ConstraintChanges {
     return catalog;
   }
 
-  static SchemaChange validate(TableDescriptor table, String name, DdlContext context) {
+  public static SchemaChange validate(TableDescriptor table, String name, DdlContext context) {
     for (ForeignKey key : table.foreignKeys()) {
       if (key.name().equals(name)) {
         SchemaChange stored =
-            store(
+            context.store(
                 table.withForeignKeys(
                     table.foreignKeys().stream()
                         .map(it -> it.oid() == key.oid() ? it.withValidated(true) : it)
-                        .toList()),
-                context);
+                        .toList()));
         return key.validated()
             ? SchemaChange.of(context.catalog())
             : stored.then(ForeignKeyDefinition.checked(stored.catalog(), table, key));
@@ -357,19 +322,19 @@ final class ConstraintChanges {
       if (check.name().equals(name)) {
         return check.validated()
             ? SchemaChange.of(context.catalog())
-            : store(
+            : context
+                .store(
                     table.withChecks(
                         table.checks().stream()
                             .map(it -> it.name().equals(name) ? it.withValidated(true) : it)
-                            .toList()),
-                    context)
+                            .toList()))
                 .with(violations(table, check));
       }
     }
     throw undefined(table, name);
   }
 
-  static SchemaChange setTiming(
+  public static SchemaChange setTiming(
       TableDescriptor table, String name, ForeignKey.Timing timing, DdlContext context) {
     if (table.foreignKeys().stream().noneMatch(key -> key.name().equals(name))) {
       if (table.hasConstraint(name)) {
@@ -380,12 +345,11 @@ final class ConstraintChanges {
       }
       throw undefined(table, name);
     }
-    return store(
+    return context.store(
         table.withForeignKeys(
             table.foreignKeys().stream()
                 .map(key -> key.name().equals(name) ? key.withTiming(timing) : key)
-                .toList()),
-        context);
+                .toList()));
   }
 
   private static SqlException undefined(TableDescriptor table, String name) {
@@ -394,7 +358,7 @@ final class ConstraintChanges {
         "constraint \"%s\" of relation \"%s\" does not exist".formatted(name, table.name()));
   }
 
-  static SchemaChange rename(
+  public static SchemaChange rename(
       TableDescriptor table, String name, String newName, DdlContext context) {
     if (table.hasConstraint(newName)) {
       throw new SqlException(
@@ -408,18 +372,17 @@ final class ConstraintChanges {
     if (index.isPresent()) {
       context.requireFree(table.schemaId(), newName);
       IndexDescriptor renamed = index.get().withName(newName);
-      return store(
+      return context.store(
           renamed.id() == table.primary().id()
               ? table.withPrimary(renamed)
-              : table.withIndex(renamed),
-          context);
+              : table.withIndex(renamed));
     }
     if (!table.hasConstraint(name)) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT,
           "constraint \"%s\" for table \"%s\" does not exist".formatted(name, table.name()));
     }
-    return store(
+    return context.store(
         table
             .withChecks(
                 table.checks().stream()
@@ -428,7 +391,6 @@ final class ConstraintChanges {
             .withForeignKeys(
                 table.foreignKeys().stream()
                     .map(key -> key.name().equals(name) ? key.withName(newName) : key)
-                    .toList()),
-        context);
+                    .toList()));
   }
 }

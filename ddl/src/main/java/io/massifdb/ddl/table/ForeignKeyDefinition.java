@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** FOREIGN KEY: which key of which table it means, and the query that finds rows without one. */
-final class ForeignKeyDefinition {
+public final class ForeignKeyDefinition {
   private final TableDescriptor table;
   private final TableConstraint.Reference definition;
   private final DdlContext context;
@@ -286,7 +286,8 @@ final class ForeignKeyDefinition {
   }
 
   /** The check of all rows that are there. */
-  static SchemaChange checked(CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
+  public static SchemaChange checked(
+      CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
     String violated = KeyComparison.violation(key, table, SchemaChange.ROW, catalog);
     return SchemaChange.of(catalog)

@@ -116,7 +116,8 @@ public final class KeyChange {
   }
 
   /** For DROP COLUMN: without the key, and with CASCADE without the foreign keys to it. */
-  static SchemaChange dropWithColumn(TableDescriptor table, boolean cascade, DdlContext context) {
+  public static SchemaChange dropWithColumn(
+      TableDescriptor table, boolean cascade, DdlContext context) {
     SqlIdentifier name = new SqlIdentifier(table.primary().name(), SqlParserPos.ZERO);
     return ConstraintChanges.drop(
         table, new AlterAction.DropConstraint(name, false, cascade), context);

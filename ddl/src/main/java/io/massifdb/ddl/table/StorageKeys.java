@@ -43,9 +43,9 @@ public final class StorageKeys {
   }
 
   /// ALTER PRIMARY KEY declares the key anew, which makes its table one of the [#candidates].
-  static SchemaChange convert(
+  public static SchemaChange convert(
       TableDescriptor table, List<SqlIdentifier> columns, DdlContext context) {
-    List<Integer> ids = Each.map(columns, it -> TableAlterations.column(table, it).id());
+    List<Integer> ids = Each.map(columns, it -> DdlContext.column(table, it).id());
     if (table.primaryKey().filter(it -> it.columnIds().equals(ids)).isEmpty()) {
       throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,

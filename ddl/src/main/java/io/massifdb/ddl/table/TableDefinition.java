@@ -14,14 +14,16 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.Definitions;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.column.ColumnTypes;
+import io.massifdb.ddl.column.GeneratedColumnRules;
+import io.massifdb.ddl.column.RowNames;
+import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -291,7 +293,7 @@ public final class TableDefinition {
     Set<Integer> ids = new LinkedHashSet<>();
     for (SqlIdentifier key : keys) {
       int id = columnId(key);
-      requireKeyType(columns.get(id - 1));
+      ColumnTypes.requireKeyType(columns.get(id - 1));
       if (!ids.add(id)) {
         throw new SqlException(
             SqlState.DUPLICATE_COLUMN,
@@ -299,16 +301,6 @@ public final class TableDefinition {
       }
     }
     return ids.stream().map(IndexColumn::ascending).toList();
-  }
-
-  public static void requireKeyType(ColumnDescriptor column) {
-    if (!KeyCodec.isIndexable(column.type())) {
-      throw new SqlException(
-          SqlState.UNDEFINED_OBJECT,
-          "data type "
-              + column.type().sqlName()
-              + " has no default operator class for access method \"btree\"");
-    }
   }
 
   private int columnId(SqlIdentifier column) {

@@ -1,7 +1,5 @@
 package io.massifdb.ddl.table;
 
-import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
@@ -14,7 +12,7 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/// What the DDL of partitions and indexes asks of that of tables.
+/// Copies and compares the indexes of tables that have the same columns, as partitions do.
 public final class TableParts {
   private TableParts() {}
 
@@ -46,18 +44,6 @@ public final class TableParts {
     TableCopies copies = copies(table, context);
     // The names in a statement are equal only as texts.
     return copies.index(source, index).toString().equals(copies.index(table, other).toString());
-  }
-
-  /// The check of a table's rows against a deferrable key, whose index admits duplicates.
-  public static SchemaChange.NewCheck duplicates(
-      TableDescriptor table, IndexDescriptor key, CatalogSnapshot catalog) {
-    return ConstraintChanges.duplicates(table, key, catalog);
-  }
-
-  /// The check of a table's rows against a foreign key.
-  public static SchemaChange checked(
-      CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
-    return ForeignKeyDefinition.checked(catalog, table, key);
   }
 
   static TableCopies copies(TableDescriptor table, DdlContext context) {

@@ -10,7 +10,6 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -198,7 +197,7 @@ record TriggerDefinition(TriggerChange.Create create, TableDescriptor table, Ddl
   private List<Integer> columns() {
     List<Integer> ids = new ArrayList<>();
     for (SqlIdentifier name : create.columns()) {
-      int id = TableAlterations.column(table, name).id();
+      int id = DdlContext.column(table, name).id();
       if (ids.contains(id)) {
         throw new SqlException(
             SqlState.DUPLICATE_COLUMN,

@@ -7,7 +7,6 @@ import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.table.TableAlterations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -59,8 +58,8 @@ public final class Triggers {
   }
 
   public static SchemaChange without(TableDescriptor table, Trigger trigger, DdlContext context) {
-    return TableAlterations.store(
-        table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid())), context);
+    return context.store(
+        table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid())));
   }
 
   /// @param name that of the table, and then that of the trigger
@@ -99,7 +98,7 @@ public final class Triggers {
     SchemaChange change =
         after.equals(before)
             ? SchemaChange.of(context.catalog())
-            : TableAlterations.store(table.withTriggers(after), context);
+            : context.store(table.withTriggers(after));
     return refused
         ? change.with(
             new SchemaChange.Notice(
@@ -135,6 +134,6 @@ public final class Triggers {
   }
 
   static SchemaChange store(TableDescriptor table, Trigger trigger, DdlContext context) {
-    return TableAlterations.store(table.withTriggers(table.triggers().with(trigger)), context);
+    return context.store(table.withTriggers(table.triggers().with(trigger)));
   }
 }

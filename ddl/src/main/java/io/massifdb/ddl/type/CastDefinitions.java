@@ -16,10 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** CREATE CAST and DROP CAST of conversions between a type and a string. */
-final class CastDefinitions {
+public final class CastDefinitions {
   private CastDefinitions() {}
 
-  static SchemaChange create(TypeChange.CreateCast create, DdlContext context) {
+  public static SchemaChange create(TypeChange.CreateCast create, DdlContext context) {
     SqlType source = context.resolve(create.source());
     SqlType target = context.resolve(create.target());
     if (source.oid() == target.oid()) {
@@ -42,7 +42,7 @@ final class CastDefinitions {
     return with(all, context);
   }
 
-  static SchemaChange drop(TypeChange.DropCast drop, DdlContext context) {
+  public static SchemaChange drop(TypeChange.DropCast drop, DdlContext context) {
     SqlType source = context.resolve(drop.source());
     SqlType target = context.resolve(drop.target());
     UserCasts casts = context.database().casts();
@@ -58,7 +58,7 @@ final class CastDefinitions {
   }
 
   /** The conversions from and to a type. */
-  static List<UserCast> of(TypeDescriptor type, CatalogSnapshot catalog) {
+  public static List<UserCast> of(TypeDescriptor type, CatalogSnapshot catalog) {
     return catalog.database(type.databaseId()).map(DatabaseDescriptor::casts).stream()
         .flatMap(casts -> casts.casts().stream())
         .filter(cast -> cast.source() == type.id() || cast.target() == type.id())
@@ -66,7 +66,7 @@ final class CastDefinitions {
   }
 
   /** The catalog without the conversions from and to a type that goes. */
-  static CatalogSnapshot without(TypeDescriptor type, CatalogSnapshot catalog) {
+  public static CatalogSnapshot without(TypeDescriptor type, CatalogSnapshot catalog) {
     List<UserCast> gone = of(type, catalog);
     DatabaseDescriptor database = catalog.database(type.databaseId()).orElse(null);
     if (gone.isEmpty() || database == null) {

@@ -10,7 +10,6 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.role.Owners;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
@@ -38,7 +37,7 @@ public final class CollationDefinitions {
 
   private CollationDefinitions() {}
 
-  static SchemaChange create(TypeChange.CreateCollation create, DdlContext context) {
+  public static SchemaChange create(TypeChange.CreateCollation create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     Collation collation = collation(name, create.options(), context);
@@ -71,7 +70,7 @@ public final class CollationDefinitions {
       }
     }
     DefinedCollation defined =
-        new DefinedCollation(TypeDefinitions.newOid(context), collation, Owners.idOfUser(context));
+        new DefinedCollation(TypeDefinitions.newOid(context), collation, context.userId());
     return SchemaChange.of(with(defined, schema, context.catalog()));
   }
 
@@ -121,16 +120,16 @@ public final class CollationDefinitions {
     return new Collation(name, same.locale(), true, same.version(), false);
   }
 
-  static SchemaChange setOwner(TypeChange.SetCollationOwner set, DdlContext context) {
+  public static SchemaChange setOwner(TypeChange.SetCollationOwner set, DdlContext context) {
     Found found = find(set.name(), context).orElseThrow(() -> missing(set.name()));
     DefinedCollation defined = found.defined();
-    long owner = context.role(Owners.newOwner(set.owner(), context).name(context.catalog())).id();
+    long owner = context.role(context.newOwner(set.owner()).name(context.catalog())).id();
     List<DefinedCollation> all =
         Each.map(found.schema().collations(), it -> it.equals(defined) ? it.withOwner(owner) : it);
     return SchemaChange.of(context.catalog().with(found.schema().withCollations(all)));
   }
 
-  static SchemaChange alter(TypeChange.AlterCollation alter, DdlContext context) {
+  public static SchemaChange alter(TypeChange.AlterCollation alter, DdlContext context) {
     Found found = find(alter.name(), context).orElseThrow(() -> missing(alter.name()));
     SqlIdentifier newName = alter.newName();
     SqlIdentifier newSchema = alter.newSchema();
@@ -191,7 +190,7 @@ public final class CollationDefinitions {
                 Each.filter(found.schema().collations(), it -> !it.equals(found.defined()))));
   }
 
-  static SchemaChange drop(TypeChange.DropCollations drop, DdlContext context) {
+  public static SchemaChange drop(TypeChange.DropCollations drop, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : drop.names()) {
       DdlContext now = context.with(change.catalog());

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;
@@ -20,10 +21,10 @@ import java.util.Objects;
  * not: a field can be added or renamed at any time, but go or change its type only while no column
  * is of the type.
  */
-final class CompositeFields {
+public final class CompositeFields {
   private CompositeFields() {}
 
-  static SchemaChange alter(TypeChange.AlterFields alter, DdlContext context) {
+  public static SchemaChange alter(TypeChange.AlterFields alter, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(alter.name(), false, context);
     if (!(type.type().user() instanceof RowType row)) {
       throw new SqlException(

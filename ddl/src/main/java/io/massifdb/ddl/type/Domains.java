@@ -13,6 +13,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.AsciiFunctions;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class Domains {
   private Domains() {}
 
-  static SchemaChange create(TypeChange.CreateDomain create, DdlContext context) {
+  public static SchemaChange create(TypeChange.CreateDomain create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
@@ -236,19 +237,7 @@ public final class Domains {
         domain.checks());
   }
 
-  /** Over another definition of the type below. */
-  static DomainType over(DomainType domain, SqlType base) {
-    return new DomainType(
-        domain.oid(),
-        domain.arrayOid(),
-        domain.name(),
-        base,
-        domain.notNull(),
-        domain.defaultSql(),
-        domain.checks());
-  }
-
-  static SchemaChange setDefault(TypeChange.SetDomainDefault set, DdlContext context) {
+  public static SchemaChange setDefault(TypeChange.SetDomainDefault set, DdlContext context) {
     Statement.Expression value = set.value();
     return change(
         TypeDefinitions.type(set.name(), true, context),
@@ -263,7 +252,7 @@ public final class Domains {
         context);
   }
 
-  static SchemaChange setNotNull(TypeChange.SetDomainNotNull set, DdlContext context) {
+  public static SchemaChange setNotNull(TypeChange.SetDomainNotNull set, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(set.name(), true, context);
     DomainType base = baseDomain(type, context);
     boolean notNull = set.notNull() || (base != null && base.notNull());
@@ -285,7 +274,7 @@ public final class Domains {
                 "contains null values"));
   }
 
-  static SchemaChange addCheck(TypeChange.AddDomainCheck add, DdlContext context) {
+  public static SchemaChange addCheck(TypeChange.AddDomainCheck add, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(add.name(), true, context);
     DomainType.Check check =
         with(definition(type), type.name(), add.check(), context).checks().getLast();
@@ -302,7 +291,8 @@ public final class Domains {
     return warned(added, List.of(add.check()));
   }
 
-  static SchemaChange validateCheck(TypeChange.ValidateDomainCheck validate, DdlContext context) {
+  public static SchemaChange validateCheck(
+      TypeChange.ValidateDomainCheck validate, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(validate.name(), true, context);
     String condition = existing(type, validate.constraint()).sql();
     return withDerived(
@@ -312,7 +302,7 @@ public final class Domains {
             verified(change(each, UnaryOperator.identity(), current), each, type, condition));
   }
 
-  static SchemaChange renameCheck(TypeChange.RenameDomainCheck rename, DdlContext context) {
+  public static SchemaChange renameCheck(TypeChange.RenameDomainCheck rename, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(rename.name(), true, context);
     DomainType.Check old = existing(type, rename.constraint());
     DomainType.Check renamed = new DomainType.Check(rename.newName(), old.sql(), old.condition());
@@ -396,7 +386,7 @@ public final class Domains {
         .formatted(SchemaChange.ROW, Names.quoted(column.name()), violated);
   }
 
-  static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, DdlContext context) {
+  public static SchemaChange dropCheck(TypeChange.DropDomainCheck drop, DdlContext context) {
     TypeDescriptor type = TypeDefinitions.type(drop.name(), true, context);
     DomainType domain = Objects.requireNonNull(type.type().domain());
     if (drop.ifExists() && find(domain, drop.constraint()) == null) {

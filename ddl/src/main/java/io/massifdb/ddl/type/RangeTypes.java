@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
@@ -20,10 +21,10 @@ import io.massifdb.sqlfrontend.tree.TypeChange;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** CREATE TYPE ... AS RANGE, which makes a range type and its multirange type. */
-final class RangeTypes {
+public final class RangeTypes {
   private RangeTypes() {}
 
-  static SchemaChange create(TypeChange.CreateRange create, DdlContext context) {
+  public static SchemaChange create(TypeChange.CreateRange create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
@@ -116,7 +117,7 @@ final class RangeTypes {
   }
 
   /** A multirange type goes only with its range type. */
-  static void requireIndependent(TypeDescriptor type) {
+  public static void requireIndependent(TypeDescriptor type) {
     if (type.type().user() instanceof RangeDefinition half && half.isMultirange()) {
       String range = half.range().name();
       throw new SqlException(

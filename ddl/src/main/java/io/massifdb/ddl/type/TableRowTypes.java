@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -121,24 +122,11 @@ public final class TableRowTypes {
         .toList();
   }
 
-  /** Without the columns of the table's row type. */
-  public static CatalogSnapshot withoutColumnsOf(
-      TableDescriptor table, Set<Long> leaving, DdlContext context) {
-    CatalogSnapshot catalog = context.catalog();
-    for (TableDescriptor user : catalog.usersOfRowType(table.id())) {
-      if (!leaving.contains(user.id())) {
-        catalog =
-            TypeDrops.withoutColumns(user.id(), rowType(table), context.with(catalog)).catalog();
-      }
-    }
-    return catalog;
-  }
-
   private static ColumnDescriptor column(TableDescriptor user, TableDescriptor table) {
     return Objects.requireNonNull(TypeUses.column(user, rowType(table)));
   }
 
-  private static SqlType rowType(TableDescriptor table) {
+  public static SqlType rowType(TableDescriptor table) {
     return SqlType.row(CatalogTypes.rowType(table));
   }
 }

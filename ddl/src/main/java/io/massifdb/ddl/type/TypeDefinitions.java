@@ -8,7 +8,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.role.Owners;
+import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
@@ -22,57 +22,11 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** CREATE, ALTER and DROP of types; what is particular to domains is in {@link Domains}. */
+/** CREATE and ALTER of types; what is particular to domains is in {@link Domains}. */
 public final class TypeDefinitions {
   private TypeDefinitions() {}
 
-  public static SchemaChange define(TypeChange change, DdlContext context) {
-    return switch (change) {
-      case TypeChange.CreateEnum create ->
-          createEnum(create, context.forCreating(create.name(), false));
-      case TypeChange.CreateComposite create ->
-          createComposite(create, context.forCreating(create.name(), false));
-      case TypeChange.CreateRange create ->
-          RangeTypes.create(create, context.forCreating(create.name(), false));
-      case TypeChange.CreateDomain create ->
-          Domains.create(create, context.forCreating(create.name(), false));
-      case TypeChange.AddLabel add -> addLabel(add, context);
-      case TypeChange.RenameLabel(var name, String label, String newLabel) ->
-          renameLabel(type(name, false, context), label, newLabel, context);
-      case TypeChange.Rename(var name, boolean domain, String newName) -> {
-        TypeDescriptor type = type(name, domain, context);
-        requireFree(type.schemaId(), newName, context);
-        yield store(type, newName, type.schemaId(), type.owner(), context);
-      }
-      case TypeChange.SetSchema(var name, boolean domain, var schema) -> {
-        TypeDescriptor type = type(name, domain, context);
-        long target = context.destination(type, last(schema)).id();
-        requireFree(target, type.name(), context);
-        yield store(type, type.name(), target, type.owner(), context);
-      }
-      case TypeChange.SetOwner(var name, boolean domain, var owner) -> {
-        TypeDescriptor type = type(name, domain, context);
-        yield store(type, type.name(), type.schemaId(), Owners.newOwner(owner, context), context);
-      }
-      case TypeChange.SetDomainDefault set -> Domains.setDefault(set, context);
-      case TypeChange.SetDomainNotNull set -> Domains.setNotNull(set, context);
-      case TypeChange.AddDomainCheck add -> Domains.addCheck(add, context);
-      case TypeChange.DropDomainCheck drop -> Domains.dropCheck(drop, context);
-      case TypeChange.RenameDomainCheck rename -> Domains.renameCheck(rename, context);
-      case TypeChange.ValidateDomainCheck validate -> Domains.validateCheck(validate, context);
-      case TypeChange.AlterFields alter -> CompositeFields.alter(alter, context);
-      case TypeChange.CreateCollation create ->
-          CollationDefinitions.create(create, context.forCreating(create.name(), false));
-      case TypeChange.SetCollationOwner set -> CollationDefinitions.setOwner(set, context);
-      case TypeChange.AlterCollation alter -> CollationDefinitions.alter(alter, context);
-      case TypeChange.DropCollations drop -> CollationDefinitions.drop(drop, context);
-      case TypeChange.CreateCast create -> CastDefinitions.create(create, context);
-      case TypeChange.DropCast drop -> CastDefinitions.drop(drop, context);
-      case TypeChange.Drop drop -> TypeDrops.drop(drop, context);
-    };
-  }
-
-  private static SchemaChange createEnum(TypeChange.CreateEnum create, DdlContext context) {
+  public static SchemaChange createEnum(TypeChange.CreateEnum create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
     requireFree(schema.id(), name, context);
@@ -97,7 +51,7 @@ public final class TypeDefinitions {
                     Owner.named(context.user()))));
   }
 
-  private static SchemaChange createComposite(
+  public static SchemaChange createComposite(
       TypeChange.CreateComposite create, DdlContext context) {
     SchemaDescriptor schema = context.targetSchema(create.name());
     String name = last(create.name());
@@ -127,13 +81,13 @@ public final class TypeDefinitions {
         : Quoting.identifier(schema.name()) + "." + Quoting.identifier(name);
   }
 
-  static void requireFree(long schemaId, String name, DdlContext context) {
+  public static void requireFree(long schemaId, String name, DdlContext context) {
     if (context.isTaken(schemaId, name)) {
       throw new SqlException(SqlState.DUPLICATE_OBJECT, "type \"" + name + "\" already exists");
     }
   }
 
-  static TypeDescriptor type(SqlIdentifier name, boolean domain, DdlContext context) {
+  public static TypeDescriptor type(SqlIdentifier name, boolean domain, DdlContext context) {
     TypeDescriptor type =
         context
             .findType(name)
@@ -156,7 +110,7 @@ public final class TypeDefinitions {
     return labels;
   }
 
-  private static SchemaChange addLabel(TypeChange.AddLabel add, DdlContext context) {
+  public static SchemaChange addLabel(TypeChange.AddLabel add, DdlContext context) {
     TypeDescriptor type = type(add.name(), false, context);
     EnumType labels = labels(type);
     if (labels.find(add.label()) != null) {
@@ -183,7 +137,7 @@ public final class TypeDefinitions {
     return found;
   }
 
-  private static SchemaChange renameLabel(
+  public static SchemaChange renameLabel(
       TypeDescriptor type, String label, String newLabel, DdlContext context) {
     EnumType labels = labels(type);
     existing(labels, label);
@@ -195,7 +149,7 @@ public final class TypeDefinitions {
         type, SqlType.enumeration(labels.withRenamed(label, newLabel)), context);
   }
 
-  private static SchemaChange store(
+  public static SchemaChange store(
       TypeDescriptor type, String name, long schemaId, Owner owner, DdlContext context) {
     String shown = shown(context.catalog().schema(schemaId).orElseThrow(), name);
     SqlType renamed =

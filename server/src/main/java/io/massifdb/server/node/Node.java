@@ -27,7 +27,7 @@ import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
-import io.massifdb.ddl.job.DroppedData;
+import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.FirstCatalog;
 import io.massifdb.execution.feed.FeedServices;

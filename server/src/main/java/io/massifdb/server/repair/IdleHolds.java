@@ -2,7 +2,7 @@ package io.massifdb.server.repair;
 
 import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
-import io.massifdb.ddl.job.DroppedData.Waiting;
+import io.massifdb.ddl.gc.DroppedData.Waiting;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.backup.BackupHolds;
 import java.util.List;

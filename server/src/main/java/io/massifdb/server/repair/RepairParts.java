@@ -5,7 +5,7 @@ import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeCondition;
-import io.massifdb.ddl.job.DroppedData;
+import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Clock;

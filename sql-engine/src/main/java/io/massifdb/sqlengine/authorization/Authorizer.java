@@ -7,7 +7,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.GrantAuthority;
+import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.tree.Statement;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.authorization;
 import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.GrantAuthority;
+import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.expression.collect.Each;
 import java.util.List;
 import java.util.Set;

@@ -7,7 +7,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
-import io.massifdb.ddl.job.PendingLoads;
+import io.massifdb.ddl.gc.PendingLoads;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.TransactionAccess;

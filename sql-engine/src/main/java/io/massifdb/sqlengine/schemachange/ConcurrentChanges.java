@@ -2,9 +2,9 @@ package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.lease.ChangedTables;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.partition.PendingDetach;
 import io.massifdb.expression.collect.Each;

@@ -3,15 +3,15 @@ package io.massifdb.sqlengine.schemachange;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.ddl.ChangedTables;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.job.SchemaJob;
 import io.massifdb.ddl.lease.CatalogLease;
+import io.massifdb.ddl.lease.ChangedTables;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.partition.PendingDetach;
 import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.ddl.store.SchemaJob;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.sqlengine.authorization.RunAs;

@@ -1,14 +1,17 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.database.Databases;
+import io.massifdb.ddl.database.Schemas;
 import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.index.Reindexing;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
 import io.massifdb.ddl.routine.Routines;
+import io.massifdb.ddl.statement.DdlStatements;
 import io.massifdb.ddl.trigger.Triggers;
+import io.massifdb.ddl.view.Views;
 import io.massifdb.ddl.zone.ZoneChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -48,7 +51,7 @@ final class DdlDispatcher {
         executor.requireRights(query);
         yield DdlStatements.createTableAs(create, names(query), query.declaredTypes(), context);
       }
-      case Statement.RefreshMaterializedView refresh -> DdlStatements.refresh(refresh, context);
+      case Statement.RefreshMaterializedView refresh -> Views.refresh(refresh, context);
       case Statement.DefineRoutine define ->
           Routines.define(
               define.change(),
@@ -65,13 +68,12 @@ final class DdlDispatcher {
       case Statement.Reindex reindex -> Reindexing.reindex(reindex, context);
       case Statement.CreateView create -> {
         PlannedStatement query = planned(create.query(), create.querySql(), arguments);
-        yield DdlStatements.createView(
-            create, names(query), DdlValues.storable(query.types()), context);
+        yield Views.createView(create, names(query), DdlValues.storable(query.types()), context);
       }
-      case Statement.CreateSchema create -> DdlStatements.createSchema(create, context);
+      case Statement.CreateSchema create -> Schemas.create(create, context);
       case Statement.CreateDatabase create -> {
         requireNoBlock("CREATE DATABASE");
-        yield DdlStatements.createDatabase(create, context);
+        yield Databases.create(create, context);
       }
       case Statement.CreateSequence create -> DdlStatements.createSequence(create, context);
       case Statement.ConfigureZone zone -> {

@@ -7,11 +7,11 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.ddl.DdlStatements;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.table.StorageKeys;
+import io.massifdb.ddl.view.Views;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.bulk.TableProbe;
@@ -183,8 +183,7 @@ final class DdlRows {
 
   private long refresh(
       Statement.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
-    TableDescriptor view =
-        DdlStatements.materializedView(statement, contexts.of(transaction.catalog()));
+    TableDescriptor view = Views.materializedView(statement, contexts.of(transaction.catalog()));
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
       ownStatements.runUnwatched(
           ownerOf(view.id()), "DELETE FROM " + qualified(view.id()), asTable(view));

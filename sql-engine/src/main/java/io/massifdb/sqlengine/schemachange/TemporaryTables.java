@@ -6,9 +6,8 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.ddl.Dependencies;
-import io.massifdb.ddl.Dependents;
 import io.massifdb.ddl.Names;
+import io.massifdb.ddl.cascade.Dependencies;
 import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -131,7 +130,7 @@ public final class TemporaryTables {
     }
     // Views and defaults of other schemas may refer to them.
     for (Relation relation : catalog.relationsIn(schema.id())) {
-      rest = Dependents.without(relation.id(), 0, contexts.withoutSearchPath(rest));
+      rest = Dependencies.without(relation.id(), 0, contexts.withoutSearchPath(rest));
     }
     KeyChange.requireNoneDropped(catalog, rest);
     return rest.withoutSchema(schema.id());

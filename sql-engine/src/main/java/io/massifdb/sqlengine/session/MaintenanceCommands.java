@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.ddl.UpkeepTargets;
+import io.massifdb.ddl.statement.UpkeepTargets;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.constraint.CheckTableCommand;
 import io.massifdb.sqlengine.execution.PlanExecutor;

@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.ddl.ChangedTables;
+import io.massifdb.ddl.lease.ChangedTables;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.transaction;
 
+import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.ddl.type.TypeUses;
 import io.massifdb.expression.type.NewerLabels;
 import java.util.Optional;
 

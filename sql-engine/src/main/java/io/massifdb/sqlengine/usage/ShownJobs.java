@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.usage;
 
 import io.massifdb.cluster.job.Job;
-import io.massifdb.ddl.job.SchemaJob;
+import io.massifdb.ddl.store.SchemaJob;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
 import java.util.Comparator;

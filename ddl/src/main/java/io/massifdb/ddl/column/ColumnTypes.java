@@ -1,0 +1,90 @@
+package io.massifdb.ddl.column;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
+import java.util.List;
+
+/** Puts types where a statement has names of types. */
+public final class ColumnTypes {
+  private ColumnTypes() {}
+
+  public static Statement.CreateTable resolved(Statement.CreateTable create, DdlContext context) {
+    return new Statement.CreateTable(
+        create.name(),
+        create.ifNotExists(),
+        create.temporary(),
+        create.onCommit(),
+        create.columns().stream().map(column -> resolved(column, context)).toList(),
+        create.constraints(),
+        create.likes(),
+        create.options());
+  }
+
+  public static Statement.Alter resolved(Statement.Alter alter, DdlContext context) {
+    List<AlterAction> actions =
+        alter.actions().stream().map(action -> resolved(action, context)).toList();
+    return new Statement.Alter(alter.kind(), alter.name(), alter.ifExists(), actions);
+  }
+
+  private static AlterAction resolved(AlterAction action, DdlContext context) {
+    return switch (action) {
+      case AlterAction.AddColumn(var column, boolean ifNotExists) ->
+          new AlterAction.AddColumn(resolved(column, context), ifNotExists);
+      case AlterAction.SetType(var column, var type, var using) ->
+          new AlterAction.SetType(column, declared(type, context), using);
+      default -> action;
+    };
+  }
+
+  /// The type keeps COLLATE "C" and its like until the column's descriptor takes it over.
+  private static SqlType declared(SqlType written, DdlContext context) {
+    return collatedAs(written, context.resolveForColumn(written), context);
+  }
+
+  public static SqlType collatedAs(SqlType written, SqlType type, DdlContext context) {
+    Collation stated = written.statedCollation();
+    return stated != null && type.isCollatable() && !keptCollation(stated.name(), context).isEmpty()
+        ? type.withCollation(stated)
+        : type;
+  }
+
+  /// The name that a descriptor keeps of a collation by code points, or empty.
+  public static String keptCollation(String name, DdlContext context) {
+    String listed = BuiltInCollations.listedName(name);
+    return listed.isEmpty() || context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_1000)
+        ? listed
+        : "";
+  }
+
+  private static ColumnDefinition resolved(ColumnDefinition column, DdlContext context) {
+    return new ColumnDefinition(
+        column.name(),
+        declared(column.type(), context),
+        column.serial(),
+        column.filling(),
+        column.sequence(),
+        column.nullable(),
+        column.defaultValue(),
+        column.constraints());
+  }
+
+  public static void requireKeyType(ColumnDescriptor column) {
+    if (!KeyCodec.isIndexable(column.type())) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          "data type "
+              + column.type().sqlName()
+              + " has no default operator class for access method \"btree\"");
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.massifdb.ddl.column;
+
+import static io.massifdb.ddl.DdlContext.column;
+
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.List;
+
+/**
+ * What may stand in GENERATED ALWAYS AS (...): columns that are not generated, and functions that
+ * are immutable.
+ */
+public final class GeneratedColumnRules {
+  private GeneratedColumnRules() {}
+
+  public static void check(ColumnDescriptor column, List<ColumnDescriptor> columns) {
+    String sql = column.defaultSql();
+    if (column.isGenerated() && sql != null) {
+      // The hidden column of an index may read generated ones.
+      check(SqlParser.parseExpression(sql).node(), column.hidden() ? List.of() : columns);
+    }
+  }
+
+  private static void check(Expr expression, List<ColumnDescriptor> columns) {
+    for (ColumnDescriptor column : RowNames.columns(expression, columns)) {
+      if (column.isGenerated()) {
+        throw new SqlException(
+            SqlState.INVALID_OBJECT_DEFINITION,
+            "cannot use generated column \"" + column.name() + "\" in column generation expression",
+            "A generated column cannot reference another generated column.",
+            null);
+      }
+    }
+    if (Trees.any(
+        expression, node -> node instanceof Expr.Call call && isVolatile(call.simpleName()))) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
+    }
+  }
+
+  private static boolean isVolatile(String function) {
+    List<Function> found = FunctionLibrary.functions(function.toLowerCase(java.util.Locale.ROOT));
+    return !found.isEmpty() && found.stream().allMatch(it -> it.isVolatile() || it.isStable());
+  }
+
+  public static boolean reads(ColumnDescriptor generated, ColumnDescriptor column) {
+    String sql = generated.defaultSql();
+    return generated.isGenerated()
+        && sql != null
+        && StoredText.ownColumns(sql).contains(column.id());
+  }
+}

@@ -1,0 +1,5 @@
+/// Databases and their schemas.
+@NullMarked
+package io.massifdb.ddl.database;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,185 @@
+package io.massifdb.ddl.gc;
+
+import io.massifdb.cluster.meta.LeaderTask;
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.ddl.store.DroppedKeys;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.port.GarbageHorizon;
+import io.massifdb.kvapi.port.HistoryKeepers;
+import io.massifdb.kvapi.port.KeptHistory;
+import io.massifdb.kvapi.port.LeaseView;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.routing.RangeSender;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives back the space of dropped tables and indexes. Whoever drops one leaves an entry in the same
+ * transaction; the node that leads the system range looks after the entries:
+ *
+ * <pre>
+ * entry without a time -> a time drawn after it was seen, so not before the commit
+ * that time, and the longest catalog lease after it, out of everybody's sight and held by nobody
+ *                      -> the span is cleared in every range, the entry goes
+ * </pre>
+ *
+ * Until then reads as of a time before the drop find everything. Writers that used the catalog from
+ * before commit below the end of their leases or not at all, so nothing appears later.
+ */
+public final class DroppedData implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DroppedData.class);
+  private static final Duration BUDGET = Duration.ofSeconds(30);
+
+  /** Dropped data that no transaction needs. Holds at or before {@code gone} keep it. */
+  public record Waiting(KeySpan span, Timestamp gone) {}
+
+  private final TransactionCoordinator transactions;
+  private final RangeSender sender;
+  private final GarbageHorizon horizon;
+  private final HistoryKeepers keepers;
+  private final ClusterSettings settings;
+  private final ClusterSetting<Duration> ttl;
+  private final Duration catalogLease;
+  private final PendingLoads loads;
+  private final LeaderTask rounds;
+
+  public DroppedData(
+      TransactionCoordinator transactions,
+      RangeSender sender,
+      GarbageHorizon horizon,
+      HistoryKeepers keepers,
+      LeaseView lease,
+      Clock clock,
+      ClusterSettings settings,
+      ClusterSetting<Duration> ttl,
+      Duration interval,
+      Duration catalogLease) {
+    this.transactions = transactions;
+    this.sender = sender;
+    this.horizon = horizon;
+    this.keepers = keepers;
+    this.settings = settings;
+    this.ttl = ttl;
+    this.catalogLease = catalogLease;
+    this.loads = new PendingLoads(new MetaEntries(sender), transactions);
+    this.rounds = new LeaderTask("dropped data", clock, lease, interval, () -> round(false));
+  }
+
+  public void start(Scheduler scheduler) {
+    rounds.start(scheduler);
+  }
+
+  @Override
+  public void close() {
+    rounds.close();
+  }
+
+  /**
+   * A round that does not wait for the retention, because a disk is full. Blocks.
+   *
+   * @return what was due and is still there
+   */
+  public List<Waiting> hurry() {
+    return round(true);
+  }
+
+  private List<Waiting> round(boolean hurried) {
+    List<Waiting> waiting = new ArrayList<>();
+    List<KeyValue> entries = entries();
+    List<KeyValue> pending = loads.all();
+    Timestamp oldest = entries.isEmpty() && pending.isEmpty() ? null : horizon.oldestNeeded(BUDGET);
+    if (oldest == null || !settings.isLoaded()) {
+      return waiting;
+    }
+    pending.forEach(load -> loads.sweep(load, oldest));
+    Timestamp now = transactions.now();
+    KeptHistory kept = keepers.kept(now, BUDGET);
+    if (hurried && kept != null) {
+      kept = kept.onlyHolds();
+    }
+    for (KeyValue entry : entries) {
+      byte[] value = entry.value();
+      if (rounds.isClosed() || value == null) {
+        continue;
+      }
+      if (value.length == 0) {
+        change(writer -> writer.put(entry.key(), CatalogKeys.longBytes(now.value()), null));
+        continue;
+      }
+      Timestamp gone = afterAllLeases(new Timestamp(CatalogKeys.longValue(value)));
+      if (kept == null || !gone.isBefore(Timestamp.min(oldest, now))) {
+        continue;
+      }
+      KeySpan span = DroppedKeys.spanOf(entry.key());
+      if (!gone.isBefore(kept.oldest(span, settings.get(ttl)))
+          || !clear(entry.key(), gone, hurried)) {
+        waiting.add(new Waiting(span, gone));
+      }
+    }
+    return waiting;
+  }
+
+  private Timestamp afterAllLeases(Timestamp seen) {
+    return new Timestamp(seen.value() + Timestamp.ofMillis(catalogLease.toMillis()).value());
+  }
+
+  private boolean clear(Key entry, Timestamp gone, boolean hurried) {
+    KeySpan span = DroppedKeys.spanOf(entry);
+    Request clear = new Request.Upkeep.ClearSpan(span, gone, hurried);
+    boolean done =
+        sender.sendAcross(null, List.of(clear), BUDGET, null).stream()
+            .allMatch(answer -> answer.answer() instanceof Answer.Done);
+    if (done) {
+      change(writer -> writer.delete(entry, null));
+      LOG.info(
+          "space of dropped data given back: table_id={}", KeyCodec.tableId(span.start().bytes()));
+    }
+    return done;
+  }
+
+  private List<KeyValue> entries() {
+    List<KeyValue> entries = new ArrayList<>();
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+    try (ScanCursor cursor = reader.scan(ScanSpec.all(KeySpan.prefix(CatalogKeys.DROPPED)))) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        if (chunk instanceof ScanChunk.Pairs(var pairs)) {
+          entries.addAll(pairs);
+        }
+      }
+      return entries;
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  private void change(Consumer<Transaction> change) {
+    Transaction writer = transactions.begin(IsolationLevel.SERIALIZABLE, false);
+    try {
+      writer.beginStatement();
+      change.accept(writer);
+      writer.commit();
+    } finally {
+      writer.rollback();
+    }
+  }
+}

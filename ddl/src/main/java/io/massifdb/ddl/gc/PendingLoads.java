@@ -1,0 +1,89 @@
+package io.massifdb.ddl.gc;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.ddl.store.CatalogReader;
+import io.massifdb.ddl.store.DroppedKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Indexes that a transaction ingests into before it has committed their creation. A rollback does
+ * not remove ingested entries, so each index has an entry in the system range until somebody has
+ * found it in the catalog or handed it to {@link DroppedData}.
+ */
+public final class PendingLoads {
+  private final MetaEntries entries;
+  private final TransactionCoordinator transactions;
+
+  public PendingLoads(MetaEntries entries, TransactionCoordinator transactions) {
+    this.entries = entries;
+    this.transactions = transactions;
+  }
+
+  /** Before the first entry of the index is ingested. */
+  public void begin(Transaction loader, long tableId, int indexId) {
+    // If a sweep takes the loader for dead and drops the index, this read fails the commit.
+    var _ = loader.check(List.of(dropped(tableId, indexId)), LockStrength.NONE, WaitPolicy.WAIT);
+    byte[] ids = ByteBuffer.allocate(12).putLong(tableId).putInt(indexId).array();
+    entries.put(
+        Keys.append(CatalogKeys.LOADS, ids), CatalogKeys.longBytes(loader.id().begin().value()));
+  }
+
+  /**
+   * After the last entry is ingested. Reading the catalog's version pushes the loader's commit
+   * above the present, so a follower that may serve reads at the commit has all the entries.
+   */
+  public void end() {
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      var _ = CatalogReader.version(reader);
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  List<KeyValue> all() {
+    return entries.scan(CatalogKeys.LOADS);
+  }
+
+  /** Settles the load if its transaction began before {@code oldestLive}, and so has ended. */
+  void sweep(KeyValue load, Timestamp oldestLive) {
+    byte[] begin = Objects.requireNonNull(load.value());
+    if (!new Timestamp(CatalogKeys.longValue(begin)).isBefore(oldestLive)) {
+      return;
+    }
+    ByteBuffer ids = ByteBuffer.wrap(load.key().bytes()).position(CatalogKeys.LOADS.length());
+    long tableId = ids.getLong();
+    int indexId = ids.getInt();
+    Transaction sweeper = transactions.begin(IsolationLevel.SERIALIZABLE, false);
+    try {
+      sweeper.beginStatement();
+      boolean committed =
+          CatalogReader.table(sweeper, tableId)
+              .flatMap(table -> table.findIndex(indexId))
+              .isPresent();
+      if (!committed) {
+        sweeper.put(dropped(tableId, indexId), new byte[0], null);
+      }
+      sweeper.commit();
+    } finally {
+      sweeper.rollback();
+    }
+    var _ = entries.compareAndRemove(load.key(), begin);
+  }
+
+  private static Key dropped(long tableId, int indexId) {
+    return DroppedKeys.ofIndex(tableId, indexId);
+  }
+}

@@ -1,0 +1,5 @@
+/// Views and materialized views.
+@NullMarked
+package io.massifdb.ddl.view;
+
+import org.jspecify.annotations.NullMarked;
