@@ -26,6 +26,7 @@
     <module>catalog</module>
     <module>pgwire</module>
     <module>sql-frontend</module>
+    <module>system-catalog</module>
     <module>planner</module>
     <module>execution</module>
     <module>ddl</module>
@@ -125,6 +126,7 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>pgwire</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId><version>${project.version}</version></dependency>

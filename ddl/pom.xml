@@ -7,6 +7,7 @@
   <description>CREATE, ALTER and DROP; the stored catalog, its leases and jobs.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId></dependency>

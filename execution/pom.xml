@@ -8,6 +8,7 @@
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>expression</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>txn-layer</artifactId></dependency>

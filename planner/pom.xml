@@ -7,6 +7,7 @@
   <description>Calcite rules, statistics, cost and physical plans.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>expression</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>

@@ -14,6 +14,7 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>expression</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>txn-layer</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>range-store</artifactId></dependency>

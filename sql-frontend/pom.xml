@@ -4,7 +4,7 @@
   <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.1.0-SNAPSHOT</version></parent>
   <artifactId>sql-frontend</artifactId>
   <name>MassifDB sql-frontend</name>
-  <description>Lexer, parser, binder and system tables: SQL text to relational algebra.</description>
+  <description>Lexer, parser, binder and deparser: SQL text to relational algebra.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>expression</artifactId></dependency>

@@ -10,8 +10,8 @@ import java.util.TreeSet;
  * Who may import whom, as data. THINK HARD ABOUT THE LAYERING before adding an arrow: it must be
  * drawn in ARCHITECTURE.md too.
  *
- * <p>An arrow lets a module reach what its target may reach: {@code planner -> sqlfrontend} brings
- * {@code expression} and {@code kvapi} along.
+ * <p>An arrow lets a module reach what its target may reach: {@code planner -> systemcatalog}
+ * brings {@code expression} and {@code kvapi} along.
  */
 final class Arrows {
   /** Package names below io.massifdb; {@code jdbc.spi} is the part of the driver for servers. */
@@ -34,7 +34,8 @@ final class Arrows {
     arrows.put("catalog", List.of("expression"));
     arrows.put("pgwire", List.of("expression"));
     arrows.put("sqlfrontend", List.of("catalog"));
-    arrows.put("planner", List.of("sqlfrontend"));
+    arrows.put("systemcatalog", List.of("sqlfrontend"));
+    arrows.put("planner", List.of("systemcatalog"));
     arrows.put("execution", List.of("planner", "txnlayer"));
     arrows.put("ddl", List.of("planner", "cluster", "pgwire"));
     arrows.put("sqlengine", List.of("ddl", "execution"));

@@ -84,6 +84,7 @@ class LayerTest {
         .that()
         .resideOutsideOfPackages(
             "io.massifdb.sqlfrontend..",
+            "io.massifdb.systemcatalog.dependency..",
             "io.massifdb.planner..",
             "io.massifdb.ddl..",
             "io.massifdb.sqlengine..")

@@ -33,6 +33,7 @@ class SeamTest {
           "catalog",
           "pgwire",
           "sqlfrontend",
+          "systemcatalog",
           "planner",
           "execution",
           "ddl",

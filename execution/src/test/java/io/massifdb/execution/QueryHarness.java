@@ -31,15 +31,15 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.statistics.StatisticsCodec;
 import io.massifdb.planner.statistics.StatisticsSample;
 import io.massifdb.planner.statistics.TableStatistics;
-import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.system.SystemContext;
-import io.massifdb.sqlfrontend.system.SystemState;
-import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.systemcatalog.state.SystemContext;
+import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDisk;
 import java.io.IOException;
@@ -119,7 +119,7 @@ public final class QueryHarness {
 
   PhysicalPlan plan(Statement statement) {
     Planner planner = new Planner(settings);
-    Binder binder = planner.binder(BindContext.of(catalog, DATABASE));
+    Binder binder = planner.binder(BindContext.of(catalog, DATABASE, SystemTables.standard()));
     return planner.plan(binder.bind(statement).statement(), catalog, statistics);
   }
 

@@ -19,10 +19,11 @@ import io.massifdb.planner.translate.ConstantFolder;
 import io.massifdb.planner.translate.Leaves;
 import io.massifdb.planner.translate.RelTranslator;
 import io.massifdb.planner.translate.RexTranslator;
-import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
-import io.massifdb.sqlfrontend.bind.BoundQuery;
-import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement.RowExpressions;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ public final class QueryPlanner {
 
   /// For the expressions of a table of this database.
   public Binder binder(long databaseId) {
-    return new Binder(BindContext.of(catalog, databaseId), cluster);
+    return new Binder(BindContext.of(catalog, databaseId, SystemTables.standard()), cluster);
   }
 
   private Map<Integer, Expression> indexExpressions(TableDescriptor table) {

@@ -3,8 +3,8 @@ package io.massifdb.simulation;
 import io.massifdb.sqlengine.backend.Backend;
 import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
-import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.systemcatalog.state.Activity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 
 /** A simulated client's session as others see it. */
 record SimulatedBackend(Session session, SimulatedSocket socket) implements Backend {

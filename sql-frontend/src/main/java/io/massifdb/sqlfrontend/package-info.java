@@ -7,8 +7,7 @@
 /// deparse  bound tree -> the text of a definition, as it is stored or as PostgreSQL prints it
 /// ```
 ///
-/// Beside that way stand `fingerprint`, which finds the shape of a text without parsing it, and
-/// `system`, the tables that are computed of the catalog.
+/// Beside that way stands `fingerprint`, which finds the shape of a text without parsing it.
 ///
 /// Nothing here does I/O or keeps state between statements: the same text and catalog give the same
 /// algebra. An error is an `SqlException` with PostgreSQL's SQLSTATE, message and position. Time is

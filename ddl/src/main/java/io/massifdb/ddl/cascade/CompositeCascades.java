@@ -13,7 +13,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
-import io.massifdb.sqlfrontend.dependency.Dependent;
+import io.massifdb.systemcatalog.dependency.Dependent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

@@ -12,7 +12,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.sqlfrontend.dependency.Dependent;
+import io.massifdb.systemcatalog.dependency.Dependent;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -8,8 +8,8 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.system.BuiltInNames;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.systemcatalog.builtin.BuiltInNames;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 

@@ -8,7 +8,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlfrontend.dependency.ReachedCode;
+import io.massifdb.systemcatalog.dependency.ReachedCode;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -21,7 +21,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.bind.SqlBodies;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Create;

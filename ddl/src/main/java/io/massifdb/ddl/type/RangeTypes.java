@@ -16,8 +16,8 @@ import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RangeDefinition.Identity;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.system.TypeCatalog;
 import io.massifdb.sqlfrontend.tree.TypeChange;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /** CREATE TYPE ... AS RANGE, which makes a range type and its multirange type. */

@@ -12,8 +12,9 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,7 +47,9 @@ class MigratedDefinitionsTest {
           """)
   void aTextIsResolvedAsFarAsItsMeaningIsKnown(String written, String stored) {
     TableDescriptor view = view(20, 3, "v", written);
-    Deparser deparser = new Deparser(BindContext.of(CATALOG.with(view), 1), EvaluationContext.NONE);
+    Deparser deparser =
+        new Deparser(
+            BindContext.of(CATALOG.with(view), 1, SystemTables.standard()), EvaluationContext.NONE);
     assertThat(deparser.migrated(Definition.queryOf(view)).replace(StoredText.MARK, '~'))
         .isEqualTo(stored);
   }

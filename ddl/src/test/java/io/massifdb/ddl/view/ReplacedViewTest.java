@@ -12,10 +12,11 @@ import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,8 @@ class ReplacedViewTest {
 
     @Override
     public Deparser deparser(CatalogSnapshot catalog) {
-      return new Deparser(BindContext.of(catalog, 1), EvaluationContext.NONE);
+      return new Deparser(
+          BindContext.of(catalog, 1, SystemTables.standard()), EvaluationContext.NONE);
     }
   }
 }

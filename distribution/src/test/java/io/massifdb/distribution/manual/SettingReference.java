@@ -5,7 +5,7 @@ import static io.massifdb.distribution.manual.Page.plain;
 
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.ShownSettings;
-import io.massifdb.sqlfrontend.system.SystemState.Setting;
+import io.massifdb.systemcatalog.state.SystemState.Setting;
 import java.util.ArrayList;
 import java.util.List;
 

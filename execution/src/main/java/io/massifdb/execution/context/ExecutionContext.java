@@ -10,8 +10,8 @@ import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.system.SystemContext;
-import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -22,7 +22,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.sqlfrontend.bind.CheckKind;
+import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

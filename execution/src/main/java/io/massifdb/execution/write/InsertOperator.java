@@ -23,7 +23,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.sqlfrontend.bind.CheckKind;
+import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalInt;

@@ -20,7 +20,7 @@ import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.sqlfrontend.bind.CheckKind;
+import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -12,7 +12,7 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Apply;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
-import io.massifdb.sqlfrontend.bind.BoundStatement.ConflictUpdate;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement.ConflictUpdate;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.rel.RelNode;

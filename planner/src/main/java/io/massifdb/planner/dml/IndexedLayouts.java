@@ -18,7 +18,7 @@ import io.massifdb.planner.access.IndexExpressions;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.sqlfrontend.bind.Binder;
-import io.massifdb.sqlfrontend.dependency.ReachedCode;
+import io.massifdb.systemcatalog.dependency.ReachedCode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

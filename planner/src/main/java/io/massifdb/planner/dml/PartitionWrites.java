@@ -15,7 +15,7 @@ import io.massifdb.planner.plan.PartitionTarget;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Mutation;
 import io.massifdb.planner.plan.Routing;
-import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.bind.CheckKind;
+import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;

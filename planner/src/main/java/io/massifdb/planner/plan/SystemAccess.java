@@ -1,7 +1,7 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.expression.Expression;
-import io.massifdb.sqlfrontend.system.SystemKey;
+import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

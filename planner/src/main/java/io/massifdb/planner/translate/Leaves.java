@@ -32,8 +32,8 @@ import io.massifdb.planner.plan.PhysicalPlan.StoredScan;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
-import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -97,7 +97,7 @@ public final class Leaves {
       return RelTranslator.filtered(
           Piece.identity(new StoredScan(columns(scan), stored.name()), 100), conditions);
     }
-    SystemTable system = table.unwrap(SystemTable.class);
+    SystemRelation system = table.unwrap(SystemRelation.class);
     if (system == null) {
       throw new AssertionError("neither a table nor a system table: " + table);
     }

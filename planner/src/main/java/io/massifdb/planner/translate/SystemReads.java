@@ -1,6 +1,7 @@
 package io.massifdb.planner.translate;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.value.ArrayValue;
@@ -9,8 +10,12 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
 import io.massifdb.planner.plan.SystemAccess;
 import io.massifdb.planner.plan.SystemAccess.Lookup;
-import io.massifdb.sqlfrontend.system.SystemKey;
-import io.massifdb.sqlfrontend.system.SystemTable;
+import io.massifdb.sqlfrontend.algebra.SystemColumn;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.systemcatalog.table.SequenceRow;
+import io.massifdb.systemcatalog.table.SystemKey;
+import io.massifdb.systemcatalog.table.SystemTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,18 +39,26 @@ final class SystemReads {
   private SystemReads() {}
 
   static Piece of(
-      SystemTable table,
+      SystemRelation relation,
       CatalogSnapshot catalog,
       SortedSet<Integer> needed,
       List<Expression> conditions) {
     List<OutputColumn> columns = new ArrayList<>();
-    int[] positions = new int[table.columns().size()];
+    int[] positions = new int[relation.columns().size()];
     Arrays.fill(positions, Piece.ABSENT);
     for (int column : needed) {
       positions[column] = columns.size();
-      columns.add(
-          new OutputColumn(table.columns().get(column).name(), table.columns().get(column).type()));
+      SystemColumn read = relation.columns().get(column);
+      columns.add(new OutputColumn(read.name(), read.type()));
     }
+    SystemTable table =
+        SystemTables.standard()
+            .find(relation.schema(), relation.name())
+            .orElseGet(() ->
+                new SequenceRow(
+                    (SequenceDescriptor)
+                        catalog.relation(Integer.toUnsignedLong(relation.oid())).orElseThrow(),
+                    relation.schema()));
     int objects = table.keys().isEmpty() ? 0 : catalog.roughSize();
     SystemAccess best = access(null, table.expectedRows(objects));
     List<Expression> others = conditions;
@@ -65,7 +78,7 @@ final class SystemReads {
       }
     }
     PhysicalPlan scan =
-        new SystemTableScan(columns, table.schema(), table.name(), List.copyOf(needed), best);
+        new SystemTableScan(columns, relation.schema(), relation.name(), List.copyOf(needed), best);
     Piece all = new Piece(scan, positions, best.rows());
     // The estimate of the scan already accounts for the condition on its key.
     return new Piece(

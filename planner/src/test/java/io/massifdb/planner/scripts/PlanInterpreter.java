@@ -5,7 +5,7 @@ import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.explain.Explanation;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.bind.BoundStatement;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.testkit.script.Directive;
 import io.massifdb.testkit.script.Script;

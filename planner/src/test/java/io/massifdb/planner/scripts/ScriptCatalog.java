@@ -14,13 +14,14 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.codec.Shards;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Clusters;
-import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,7 @@ final class ScriptCatalog {
   }
 
   BindContext context() {
-    return BindContext.of(catalog, DATABASE);
+    return BindContext.of(catalog, DATABASE, SystemTables.standard());
   }
 
   TableDescriptor table(String name) {

@@ -8,9 +8,9 @@ import io.massifdb.planner.Statistics;
 import io.massifdb.server.seam.DeepStackScheduler;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -6,7 +6,7 @@ import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.sqlengine.backend.NodeQuestions;
-import io.massifdb.sqlfrontend.system.NodeMetrics;
+import io.massifdb.systemcatalog.state.NodeMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

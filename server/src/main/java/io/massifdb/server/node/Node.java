@@ -87,7 +87,7 @@ import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
 import io.massifdb.sqlengine.telemetry.Telemetry;
 import io.massifdb.sqlengine.usage.NodeUsage;
-import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.systemcatalog.SystemTables;
 import io.massifdb.txnlayer.GatewayTransactions;
 import io.massifdb.txnlayer.TransactionRegistry;
 import io.massifdb.txnlayer.changes.ChangeReader;

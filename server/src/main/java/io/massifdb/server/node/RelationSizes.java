@@ -10,7 +10,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.system.SystemState.RowCounts;
+import io.massifdb.systemcatalog.state.SystemState.RowCounts;
 import io.massifdb.txnlayer.routing.RangeSender;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;

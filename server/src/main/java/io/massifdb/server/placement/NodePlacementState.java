@@ -9,7 +9,7 @@ import io.massifdb.cluster.placement.Conformance;
 import io.massifdb.cluster.placement.Violation;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
-import io.massifdb.sqlfrontend.system.placement.PlacementState;
+import io.massifdb.systemcatalog.state.PlacementState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

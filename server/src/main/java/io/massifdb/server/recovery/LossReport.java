@@ -22,7 +22,7 @@ import io.massifdb.rangestore.recovery.RangePlan;
 import io.massifdb.rangestore.recovery.SurveyedReplica;
 import io.massifdb.rangestore.recovery.UnfinishedTransaction;
 import io.massifdb.sqlengine.sequence.SequenceSkip;
-import io.massifdb.sqlfrontend.system.KeyNames;
+import io.massifdb.systemcatalog.database.KeyNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

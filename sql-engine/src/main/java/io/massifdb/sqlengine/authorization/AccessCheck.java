@@ -12,7 +12,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.List;
 
 /**

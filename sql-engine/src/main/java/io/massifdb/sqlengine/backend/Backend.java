@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.backend;
 
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 
 /** A session as others see it. Every method may be called from any thread. */
 public interface Backend {

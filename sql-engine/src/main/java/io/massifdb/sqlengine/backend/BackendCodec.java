@@ -5,8 +5,8 @@ import static io.massifdb.sqlengine.backend.Wire.read;
 import static io.massifdb.sqlengine.backend.Wire.readOptional;
 import static io.massifdb.sqlengine.backend.Wire.writeOptional;
 
-import io.massifdb.sqlfrontend.system.Progress;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.Progress;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

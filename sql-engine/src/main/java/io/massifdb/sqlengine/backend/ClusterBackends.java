@@ -12,7 +12,7 @@ import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.sqlengine.contention.ContentionLog;
 import io.massifdb.sqlengine.locks.LockCensus;
 import io.massifdb.sqlengine.locks.TableWaitWatch;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.backend;
 
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

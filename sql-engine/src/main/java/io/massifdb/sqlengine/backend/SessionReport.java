@@ -6,8 +6,8 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.WaitEvent;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
-import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.systemcatalog.state.Activity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

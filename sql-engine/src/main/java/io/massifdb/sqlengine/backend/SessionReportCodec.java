@@ -8,7 +8,7 @@ import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.WaitEvent;
-import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.systemcatalog.state.Activity;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

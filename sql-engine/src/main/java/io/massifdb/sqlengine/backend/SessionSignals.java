@@ -7,7 +7,7 @@ import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.session.SessionUser;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.backend;
 
 import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
 import io.massifdb.sqlfrontend.lexer.Redaction;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

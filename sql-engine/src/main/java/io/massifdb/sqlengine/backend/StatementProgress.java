@@ -1,10 +1,10 @@
 package io.massifdb.sqlengine.backend;
 
-import io.massifdb.sqlfrontend.system.Progress;
-import io.massifdb.sqlfrontend.system.Progress.Copy;
-import io.massifdb.sqlfrontend.system.Progress.IndexBuild;
-import io.massifdb.sqlfrontend.system.Progress.IndexCommand;
-import io.massifdb.sqlfrontend.system.Progress.IndexPhase;
+import io.massifdb.systemcatalog.state.Progress;
+import io.massifdb.systemcatalog.state.Progress.Copy;
+import io.massifdb.systemcatalog.state.Progress.IndexBuild;
+import io.massifdb.systemcatalog.state.Progress.IndexCommand;
+import io.massifdb.systemcatalog.state.Progress.IndexPhase;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.contention;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import io.massifdb.systemcatalog.state.Activity.Party;
 import java.util.List;
 
 /** What is known of a statement that was in the way, by which its gateway can find it. */

@@ -3,10 +3,10 @@ package io.massifdb.sqlengine.contention;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.sqlfrontend.system.activity.Activity.Party;
-import io.massifdb.sqlfrontend.system.activity.LockTarget;
-import io.massifdb.sqlfrontend.system.activity.ShownStatements;
-import io.massifdb.sqlfrontend.system.activity.TargetName;
+import io.massifdb.systemcatalog.activity.ShownStatements;
+import io.massifdb.systemcatalog.activity.TargetName;
+import io.massifdb.systemcatalog.state.Activity.Party;
+import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.function.Supplier;
 
 /** The DETAIL of 40001 and 40P01: the table, the key and the other statement. */

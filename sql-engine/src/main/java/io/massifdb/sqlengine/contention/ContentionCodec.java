@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.sqlengine.backend.Wire;
-import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import io.massifdb.systemcatalog.state.Activity.Party;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

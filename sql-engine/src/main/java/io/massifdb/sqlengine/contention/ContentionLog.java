@@ -4,7 +4,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.sqlengine.backend.NodeQuestions;
-import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.systemcatalog.state.Activity;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.contention.Clue.Act;
-import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import io.massifdb.systemcatalog.state.Activity.Party;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

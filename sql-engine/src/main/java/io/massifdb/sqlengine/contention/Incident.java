@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.contention;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.sqlengine.transaction.AdvisoryKeys;
-import io.massifdb.sqlfrontend.system.activity.Activity.Party;
-import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import io.massifdb.systemcatalog.state.Activity.Party;
+import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

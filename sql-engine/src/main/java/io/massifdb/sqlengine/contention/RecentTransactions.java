@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.sqlfrontend.system.activity.Activity.Party;
+import io.massifdb.systemcatalog.state.Activity.Party;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

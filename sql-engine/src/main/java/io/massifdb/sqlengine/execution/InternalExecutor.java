@@ -25,7 +25,7 @@ import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;

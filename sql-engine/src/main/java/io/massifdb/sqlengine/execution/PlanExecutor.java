@@ -43,7 +43,7 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Map;

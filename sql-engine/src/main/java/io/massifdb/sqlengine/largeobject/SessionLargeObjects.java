@@ -14,7 +14,7 @@ import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
 import java.util.Arrays;

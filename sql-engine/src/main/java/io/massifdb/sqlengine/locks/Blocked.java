@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.locks;
 
 import io.massifdb.kvapi.KeyLock;
 import io.massifdb.sqlengine.backend.SessionReport;
-import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import io.massifdb.sqlengine.backend.NodeQuestions;
 import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.backend.SessionReportCodec;
 import io.massifdb.sqlengine.backend.Wire;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

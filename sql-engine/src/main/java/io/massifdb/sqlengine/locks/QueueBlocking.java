@@ -6,7 +6,7 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.transaction.AdvisoryKeys;
-import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

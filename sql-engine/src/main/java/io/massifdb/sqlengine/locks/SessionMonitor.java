@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.locks;
 
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.ClusterBackends;
-import io.massifdb.sqlfrontend.system.activity.Activity;
+import io.massifdb.systemcatalog.state.Activity;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

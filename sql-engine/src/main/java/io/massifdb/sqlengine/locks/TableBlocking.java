@@ -4,7 +4,7 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockReport;
 import io.massifdb.kvapi.admission.TableWait;
 import io.massifdb.sqlengine.backend.SessionReport;
-import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

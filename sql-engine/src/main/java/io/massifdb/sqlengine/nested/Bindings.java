@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.nested;
 
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

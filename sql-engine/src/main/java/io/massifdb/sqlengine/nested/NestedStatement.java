@@ -7,7 +7,7 @@ import io.massifdb.sqlengine.plancache.KeptPlan;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Pruning;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

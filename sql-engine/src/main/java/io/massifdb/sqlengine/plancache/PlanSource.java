@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

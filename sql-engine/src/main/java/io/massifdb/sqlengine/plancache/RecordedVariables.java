@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.plancache;
 
 import io.massifdb.catalog.CatalogCollations.Found;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -27,7 +27,7 @@ import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;

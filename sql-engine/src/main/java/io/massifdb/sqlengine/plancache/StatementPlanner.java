@@ -28,17 +28,17 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.plpgsql.RoutineEffects;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
-import io.massifdb.sqlfrontend.bind.BoundStatement;
-import io.massifdb.sqlfrontend.bind.Heading;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.context.Variables;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.system.SystemTables;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -185,7 +185,8 @@ public final class StatementPlanner {
   public Expression condition(
       String sql, SqlType type, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
     Planner planner = new Planner(PlannerSettings.DEFAULT);
-    Binder binder = planner.binder(BindContext.of(catalog, databaseId, searchPath));
+    Binder binder =
+        planner.binder(BindContext.of(catalog, databaseId, searchPath, SystemTables.standard()));
     Expr condition = SqlParser.parseExpression(sql).node();
     return casts(catalog, databaseId)
         .during(
@@ -201,7 +202,9 @@ public final class StatementPlanner {
   /** A publication's stored row filter, over the table's public columns. */
   public Expression rowFilter(String sql, TableDescriptor table, CatalogSnapshot catalog) {
     Planner planner = new Planner(PlannerSettings.DEFAULT);
-    Binder binder = planner.binder(BindContext.of(catalog, table.databaseId(), List.of()));
+    Binder binder =
+        planner.binder(
+            BindContext.of(catalog, table.databaseId(), List.of(), SystemTables.standard()));
     Expr filter = SqlParser.parseExpression(sql).node();
     return planner.condition(
         binder.expression(filter, Clause.CHECK, table, null), catalog, statistics);

@@ -17,7 +17,7 @@ import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
-import io.massifdb.sqlfrontend.system.SystemTables;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 
 /** Looks up the types of declarations. */

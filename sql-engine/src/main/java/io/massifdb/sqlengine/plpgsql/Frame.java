@@ -13,7 +13,7 @@ import io.massifdb.expression.value.RecordValue;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.nested.Bindings;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.lexer.Redaction;
 import io.massifdb.sqlfrontend.plpgsql.Command;
 import io.massifdb.sqlfrontend.plpgsql.Names;

@@ -13,7 +13,7 @@ import io.massifdb.sqlengine.routine.Language;
 import io.massifdb.sqlengine.routine.RoutineInstance;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.plpgsql.PlParser;
 import io.massifdb.sqlfrontend.plpgsql.Program;
 import io.massifdb.sqlfrontend.tree.Statement;

@@ -8,7 +8,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.plpgsql.Headings;
 import java.util.ArrayList;
 import java.util.List;

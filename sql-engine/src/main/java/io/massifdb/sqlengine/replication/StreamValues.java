@@ -7,9 +7,9 @@ import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlfrontend.system.SystemContext;
-import io.massifdb.sqlfrontend.system.SystemState;
-import io.massifdb.sqlfrontend.system.function.CatalogFunctionImplementations;
+import io.massifdb.systemcatalog.function.CatalogFunctionImplementations;
+import io.massifdb.systemcatalog.state.SystemContext;
+import io.massifdb.systemcatalog.state.SystemState;
 import java.util.List;
 
 /**

@@ -29,7 +29,7 @@ import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.bind.SqlBodies;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

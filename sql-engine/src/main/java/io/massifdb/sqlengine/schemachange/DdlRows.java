@@ -28,7 +28,7 @@ import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.record.DdlJournal;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Set;

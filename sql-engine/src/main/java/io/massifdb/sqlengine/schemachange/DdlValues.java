@@ -22,8 +22,9 @@ import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;
+import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,11 @@ record DdlValues(
   @Override
   public Deparser deparser(CatalogSnapshot catalog) {
     return new Deparser(
-        BindContext.of(catalog, session.databaseId(), session.searchPath().in(catalog))
+        BindContext.of(
+                catalog,
+                session.databaseId(),
+                session.searchPath().in(catalog),
+                SystemTables.standard())
             .withAuthor(session.user().rights()),
         ownStatements.evaluation());
   }

@@ -4,8 +4,8 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.sqlengine.backend.StatementProgress;
-import io.massifdb.sqlfrontend.system.Progress.IndexCommand;
-import io.massifdb.sqlfrontend.system.Progress.IndexPhase;
+import io.massifdb.systemcatalog.state.Progress.IndexCommand;
+import io.massifdb.systemcatalog.state.Progress.IndexPhase;
 
 /** Shows an index build in {@code pg_stat_progress_create_index}. */
 public final class IndexProgress implements IndexBuild.Listener {

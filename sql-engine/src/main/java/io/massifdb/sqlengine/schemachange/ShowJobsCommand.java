@@ -8,7 +8,7 @@ import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.usage.ShownJobs;
-import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
+import io.massifdb.systemcatalog.state.StatisticsPort;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

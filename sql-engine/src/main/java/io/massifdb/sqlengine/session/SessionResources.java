@@ -20,7 +20,7 @@ import io.massifdb.sqlengine.transaction.SessionLocks;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlengine.usage.SessionStatistics;
-import io.massifdb.sqlfrontend.system.SystemContext;
+import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

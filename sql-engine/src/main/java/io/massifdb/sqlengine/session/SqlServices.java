@@ -25,7 +25,7 @@ import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
 import io.massifdb.sqlengine.telemetry.Telemetry;
 import io.massifdb.sqlengine.usage.NodeUsage;
-import io.massifdb.sqlfrontend.system.SystemState;
+import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.txnlayer.TransactionCoordinator;
 
 /** What all sessions of a node share. Immutable. */

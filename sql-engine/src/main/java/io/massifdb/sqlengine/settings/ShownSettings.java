@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.settings;
 
 import io.massifdb.expression.ignored.PostgresSetting;
-import io.massifdb.sqlfrontend.system.SystemState.Setting;
+import io.massifdb.systemcatalog.state.SystemState.Setting;
 import java.util.List;
 
 /** The settings as {@code pg_settings} lists them. */

@@ -131,7 +131,7 @@ public final class AnalyzeCommand {
         ? services
             .planner()
             .systemTables()
-            .find(SystemSchemas.PG_CATALOG, name.getSimple())
+            .relation(SystemSchemas.PG_CATALOG, name.getSimple())
             .filter(it ->
                 !it.yields()
                     || CatalogNames.relation(

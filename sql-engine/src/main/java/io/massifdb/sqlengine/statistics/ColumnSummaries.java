@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.planner.statistics.ColumnStatistics;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.planner.statistics.ValueKey;
-import io.massifdb.sqlfrontend.system.statistics.StatisticsPort.ColumnSummary;
+import io.massifdb.systemcatalog.state.StatisticsPort.ColumnSummary;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
-import io.massifdb.sqlfrontend.system.activity.LockTarget;
+import io.massifdb.systemcatalog.state.LockTarget;
 import java.nio.ByteBuffer;
 
 /** Keys that hold nothing and are there to be locked: {@code 03 20}, database, kind, number. */

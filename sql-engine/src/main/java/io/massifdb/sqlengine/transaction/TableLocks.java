@@ -18,7 +18,7 @@ import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.usage;
 
-import io.massifdb.sqlfrontend.system.statistics.Counter;
+import io.massifdb.systemcatalog.state.Counter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;

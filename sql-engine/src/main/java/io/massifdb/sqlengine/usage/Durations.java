@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.usage;
 
-import io.massifdb.sqlfrontend.system.statistics.Timing;
+import io.massifdb.systemcatalog.state.Timing;
 
 /** The growing form of a {@link Timing}. Not thread-safe. */
 final class Durations {

@@ -15,8 +15,8 @@ import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.statistics.WrittenRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.lexer.SecretWords;
-import io.massifdb.sqlfrontend.system.statistics.Counter;
-import io.massifdb.sqlfrontend.system.statistics.Counts;
+import io.massifdb.systemcatalog.state.Counter;
+import io.massifdb.systemcatalog.state.Counts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

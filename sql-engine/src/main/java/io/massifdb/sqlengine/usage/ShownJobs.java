@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.usage;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.ddl.store.SchemaJob;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlfrontend.system.statistics.StatisticsPort;
+import io.massifdb.systemcatalog.state.StatisticsPort;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

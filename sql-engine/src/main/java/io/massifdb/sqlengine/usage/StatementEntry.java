@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.usage;
 
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.session.RunningStatement;
-import io.massifdb.sqlfrontend.system.statistics.StatementCost;
-import io.massifdb.sqlfrontend.system.statistics.Timing;
+import io.massifdb.systemcatalog.state.StatementCost;
+import io.massifdb.systemcatalog.state.Timing;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;

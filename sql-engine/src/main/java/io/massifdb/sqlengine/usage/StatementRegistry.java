@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.usage;
 
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
-import io.massifdb.sqlfrontend.system.statistics.StatementCost;
+import io.massifdb.systemcatalog.state.StatementCost;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -4,8 +4,8 @@ import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.usage.CounterRegistry.Place;
-import io.massifdb.sqlfrontend.system.statistics.Counter;
-import io.massifdb.sqlfrontend.system.statistics.Counts;
+import io.massifdb.systemcatalog.state.Counter;
+import io.massifdb.systemcatalog.state.Counts;
 import org.jspecify.annotations.Nullable;
 
 /** Counts what plans read and write, for the table or index and for its database. */

@@ -1,12 +1,12 @@
 package io.massifdb.sqlengine.usage;
 
 import io.massifdb.sqlengine.backend.Wire;
-import io.massifdb.sqlfrontend.system.statistics.Counter;
-import io.massifdb.sqlfrontend.system.statistics.Counts;
-import io.massifdb.sqlfrontend.system.statistics.StatementCost;
-import io.massifdb.sqlfrontend.system.statistics.StatementCost.Totals;
-import io.massifdb.sqlfrontend.system.statistics.StatisticsPort.Statements;
-import io.massifdb.sqlfrontend.system.statistics.Timing;
+import io.massifdb.systemcatalog.state.Counter;
+import io.massifdb.systemcatalog.state.Counts;
+import io.massifdb.systemcatalog.state.StatementCost;
+import io.massifdb.systemcatalog.state.StatementCost.Totals;
+import io.massifdb.systemcatalog.state.StatisticsPort.Statements;
+import io.massifdb.systemcatalog.state.Timing;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

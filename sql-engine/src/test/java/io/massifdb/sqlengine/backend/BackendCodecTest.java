@@ -3,8 +3,8 @@ package io.massifdb.sqlengine.backend;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.sqlfrontend.system.Progress;
-import io.massifdb.sqlfrontend.system.SystemState.SessionActivity;
+import io.massifdb.systemcatalog.state.Progress;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.sqlfrontend.system.statistics.StatementCost;
+import io.massifdb.systemcatalog.state.StatementCost;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;

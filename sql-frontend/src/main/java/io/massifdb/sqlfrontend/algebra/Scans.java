@@ -5,8 +5,6 @@ import com.google.common.collect.MapMaker;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.system.SystemColumn;
-import io.massifdb.sqlfrontend.system.SystemTable;
 import java.util.List;
 import java.util.concurrent.ConcurrentMap;
 import org.apache.calcite.plan.RelOptCluster;
@@ -22,8 +20,8 @@ import org.apache.calcite.schema.impl.AbstractTable;
 import org.apache.calcite.schema.impl.ListTransientTable;
 import org.jspecify.annotations.Nullable;
 
-/// Scans of what has rows. `RelOptTable.unwrap` gives the [TableDescriptor], the [SystemTable], the
-/// [StoredRows] or, of the working table of a recursion, a `TransientTable`.
+/// Scans of what has rows. `RelOptTable.unwrap` gives the [TableDescriptor], the [SystemRelation],
+/// the [StoredRows] or, of the working table of a recursion, a `TransientTable`.
 public final class Scans {
   /// By the identity of descriptors, which never change.
   private static final ConcurrentMap<TableDescriptor, RelDataType> ROW_TYPES =
@@ -49,7 +47,7 @@ public final class Scans {
         });
   }
 
-  public static TableScan of(RelOptCluster cluster, SystemTable table) {
+  public static TableScan of(RelOptCluster cluster, SystemRelation table) {
     TypeFactory types = (TypeFactory) cluster.getTypeFactory();
     RelDataTypeFactory.Builder row = types.builder();
     for (SystemColumn column : table.columns()) {

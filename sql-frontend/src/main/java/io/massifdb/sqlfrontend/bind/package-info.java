@@ -18,7 +18,8 @@
 ///
 /// The packages: `scope` has the state above, `expression` types calls and constructs, `query`
 /// builds SELECT clause by clause, and `dml` makes of INSERT, UPDATE, DELETE and MERGE a query for
-/// the rows to write.
+/// the rows to write. `context` is the input and `result` the output. `expression` and `query`
+/// import each other, because expressions contain queries and queries contain expressions.
 @NullMarked
 package io.massifdb.sqlfrontend.bind;
 

@@ -8,7 +8,7 @@ import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.bind.SqlBodies;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;

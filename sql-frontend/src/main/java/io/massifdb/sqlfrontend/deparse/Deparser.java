@@ -24,9 +24,9 @@ import io.massifdb.expression.type.UserCasts;
 import io.massifdb.expression.type.UserValues;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.algebra.Clusters;
-import io.massifdb.sqlfrontend.bind.BindContext;
 import io.massifdb.sqlfrontend.bind.Binder;
-import io.massifdb.sqlfrontend.bind.SqlBodies;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
@@ -81,7 +81,11 @@ public final class Deparser {
     CatalogSnapshot catalog = context.catalog();
     String schema = catalog.schema(definition.owner().schemaId()).orElseThrow().name();
     BindContext beside =
-        BindContext.of(catalog, context.databaseId(), List.of(schema, SystemSchemas.PUBLIC));
+        BindContext.of(
+            catalog,
+            context.databaseId(),
+            List.of(schema, SystemSchemas.PUBLIC),
+            context.systemTables());
     if (definition.isBody() && definition.owner() instanceof RoutineDescriptor routine) {
       List<String> path = routine.body().searchPath();
       if (SqlBodies.replacedTable(
@@ -91,7 +95,7 @@ public final class Deparser {
       }
       // A reference needs no USAGE on its schema, so the owner must have that now.
       beside =
-          BindContext.of(catalog, context.databaseId(), path)
+          BindContext.of(catalog, context.databaseId(), path, context.systemTables())
               .withAuthor(
                   Rights.of(catalog, routine.owner().name(catalog), false)
                       .in(routine.databaseId()));

@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;

@@ -10,7 +10,7 @@ import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.List;

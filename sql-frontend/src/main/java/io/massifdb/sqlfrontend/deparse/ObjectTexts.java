@@ -19,7 +19,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import java.util.List;
@@ -98,7 +98,8 @@ final class ObjectTexts {
   }
 
   private boolean isSystemTable(String schema, String name) {
-    return SystemSchemas.isSystem(schema) && context.systemTables().find(schema, name).isPresent();
+    return SystemSchemas.isSystem(schema)
+        && context.systemTables().relation(schema, name).isPresent();
   }
 
   @Nullable Relation find(long id) {

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.plpgsql;
 
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

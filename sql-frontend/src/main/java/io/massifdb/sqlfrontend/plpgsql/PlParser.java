@@ -4,7 +4,7 @@ import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

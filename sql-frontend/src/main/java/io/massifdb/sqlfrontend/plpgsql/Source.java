@@ -4,7 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.SqlParser;

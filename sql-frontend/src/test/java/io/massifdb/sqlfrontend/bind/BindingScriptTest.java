@@ -1,5 +1,7 @@
 package io.massifdb.sqlfrontend.bind;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -11,16 +13,28 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Clusters;
-import io.massifdb.sqlfrontend.bind.BoundStatement.ConflictClause;
-import io.massifdb.sqlfrontend.bind.BoundStatement.RowExpressions;
+import io.massifdb.sqlfrontend.algebra.SystemColumn;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement.ConflictClause;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement.RowExpressions;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.testkit.script.Directive;
 import io.massifdb.testkit.script.ScriptRunner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
@@ -99,8 +113,34 @@ final class BindingScriptTest {
         Owner.named("root"));
   }
 
+  private static Optional<SystemRelation> systemTable(String schema, String name) {
+    try (Stream<String> lines = Files.lines(Path.of("src/test/resources/system-tables.txt"))) {
+      return lines
+          .filter(line -> line.startsWith(schema + " " + name + " "))
+          .map(line -> List.of(line.split(" ", -1)))
+          .map(words ->
+              new SystemRelation(
+                  schema,
+                  name,
+                  Integer.parseInt(words.get(2)),
+                  false,
+                  false,
+                  Each.map(words.subList(3, words.size()), BindingScriptTest::systemColumn)))
+          .findFirst();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static SystemColumn systemColumn(String word) {
+    String[] parts = word.split("[:!]", -1);
+    return new SystemColumn(
+        parts[0], requireNonNull(SqlType.fromName(parts[1])), parts.length == 2);
+  }
+
   private static String interpret(Directive directive) {
-    Binder binder = new Binder(BindContext.of(catalog(), 5), Clusters.create());
+    Binder binder =
+        new Binder(BindContext.of(catalog(), 5, BindingScriptTest::systemTable), Clusters.create());
     try {
       Binder.Bound bound = binder.bind(SqlParser.parseOne(directive.input()).statement());
       List<SqlType> parameters = bound.parameterTypes();

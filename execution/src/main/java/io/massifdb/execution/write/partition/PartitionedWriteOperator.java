@@ -26,7 +26,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Delete;
 import io.massifdb.planner.plan.PhysicalPlan.Insert;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.sqlfrontend.bind.CheckKind;
+import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

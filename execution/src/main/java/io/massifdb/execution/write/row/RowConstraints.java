@@ -19,7 +19,7 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.sqlfrontend.bind.CheckKind;
+import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -13,7 +13,7 @@ import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.RangeEvent;
 import io.massifdb.server.console.history.RangeHistory;
 import io.massifdb.server.console.history.RangeMap;
-import io.massifdb.sqlfrontend.system.KeyNames;
+import io.massifdb.systemcatalog.database.KeyNames;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

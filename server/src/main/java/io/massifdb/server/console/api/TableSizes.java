@@ -8,7 +8,7 @@ import io.massifdb.server.console.api.SqlAnswers.Tables;
 import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.server.node.RelationSizes;
-import io.massifdb.sqlfrontend.system.KeyNames;
+import io.massifdb.systemcatalog.database.KeyNames;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -15,7 +15,7 @@ import io.massifdb.sqlengine.replication.decode.Decoder;
 import io.massifdb.sqlengine.replication.pgoutput.OutputOptions;
 import io.massifdb.sqlengine.replication.slot.SlotLease;
 import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlfrontend.system.replication.SlotStatus;
+import io.massifdb.systemcatalog.state.SlotStatus;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 

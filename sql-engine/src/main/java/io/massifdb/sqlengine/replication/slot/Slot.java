@@ -7,7 +7,7 @@ import io.massifdb.expression.codec.ByteWriter;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.sqlfrontend.system.replication.SlotStatus;
+import io.massifdb.systemcatalog.state.SlotStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

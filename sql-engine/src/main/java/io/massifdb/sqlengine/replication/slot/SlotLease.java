@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.system.replication.SlotStatus;
+import io.massifdb.systemcatalog.state.SlotStatus;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;

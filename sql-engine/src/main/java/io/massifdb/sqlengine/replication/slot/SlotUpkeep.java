@@ -9,7 +9,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.sqlfrontend.system.replication.SlotStatus;
+import io.massifdb.systemcatalog.state.SlotStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.replication.Lsn;
 import io.massifdb.sqlengine.replication.ReplicationSettings;
-import io.massifdb.sqlfrontend.system.replication.SlotStatus;
+import io.massifdb.systemcatalog.state.SlotStatus;
 import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
 import java.util.ArrayList;

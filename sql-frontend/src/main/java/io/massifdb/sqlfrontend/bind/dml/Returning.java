@@ -2,12 +2,12 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.sqlfrontend.algebra.InputRow;
 import io.massifdb.sqlfrontend.algebra.Scans;
-import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.query.OpenQuery;
 import io.massifdb.sqlfrontend.bind.query.Output;
 import io.massifdb.sqlfrontend.bind.query.Source;
 import io.massifdb.sqlfrontend.bind.query.TargetList;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;

@@ -1,11 +1,11 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
 import io.massifdb.catalog.descriptor.Policy;
-import io.massifdb.sqlfrontend.bind.BoundQuery;
-import io.massifdb.sqlfrontend.bind.BoundStatement;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.query.FromBinder;
 import io.massifdb.sqlfrontend.bind.query.Source;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Rows;

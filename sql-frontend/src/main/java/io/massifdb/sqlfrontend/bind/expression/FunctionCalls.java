@@ -230,7 +230,7 @@ final class FunctionCalls {
         nesting = Math.max(nesting, inner.getKey().nesting() + 1);
       }
     }
-    SqlType type = ResultColumns.type(function);
+    SqlType type = ResultColumns.type(function, scope.binding().context().systemTables());
     QueryLevel.SetUse use = new QueryLevel.SetUse(function, arguments, type, nesting);
     int occurrence = use.isVolatile() ? scope.level().occurrence(use, position, scope.clause()) : 0;
     return sets.computeIfAbsent(

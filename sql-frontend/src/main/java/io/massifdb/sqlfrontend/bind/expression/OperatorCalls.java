@@ -12,7 +12,7 @@ import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;

@@ -12,7 +12,7 @@ import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;

@@ -2,10 +2,11 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.system.statistics.StatisticsFunctions;
+import io.massifdb.sqlfrontend.bind.context.SystemRelations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +79,7 @@ public final class ResultColumns {
   }
 
   /// The function's result, with the fields of a record where they are known.
-  static SqlType type(ResolvedFunction function) {
+  static SqlType type(ResolvedFunction function, SystemRelations system) {
     String name = function.function().name();
     if (name.equals("_pg_expandarray")) {
       SqlType element = function.arguments().getFirst().elementType();
@@ -87,7 +88,7 @@ public final class ResultColumns {
               List.of(new RowType.Field("x", element), new RowType.Field("n", SqlType.INT4))));
     }
     if (name.equals("pg_stat_statements")) {
-      return SqlType.row(StatisticsFunctions.statementType());
+      return SqlType.row(system.relation(SystemSchemas.PG_CATALOG, name).orElseThrow().rowType());
     }
     List<RowType.Field> fields =
         NAMED.get(name.equals("unnest") ? function.function().signature() : name);

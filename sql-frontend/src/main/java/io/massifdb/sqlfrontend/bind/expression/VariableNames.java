@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;
-import io.massifdb.sqlfrontend.bind.Variables;
+import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;

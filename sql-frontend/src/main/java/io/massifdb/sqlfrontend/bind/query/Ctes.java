@@ -2,9 +2,9 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.bind.BindContext;
-import io.massifdb.sqlfrontend.bind.BoundQuery;
-import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
 import io.massifdb.sqlfrontend.bind.scope.Scope;

@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.bind.query;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;

@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;

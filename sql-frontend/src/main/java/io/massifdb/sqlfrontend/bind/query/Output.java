@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.query;
 
-import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;

@@ -9,11 +9,11 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.bind.BindContext;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.context.SystemRelations;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
-import io.massifdb.sqlfrontend.system.SystemTable;
-import io.massifdb.sqlfrontend.system.SystemTables;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// Finds the relation that a name means, along the search path.
 public final class RelationLookup {
   /// Exactly one of `relation` and `system` is there.
-  public record Found(String schema, @Nullable Relation relation, @Nullable SystemTable system) {}
+  public record Found(
+      String schema, @Nullable Relation relation, @Nullable SystemRelation system) {}
 
   private RelationLookup() {}
 
@@ -59,13 +60,13 @@ public final class RelationLookup {
   }
 
   /// The system table or the user's relation that comes first; a composite type counts as one.
-  public static Optional<Found> find(List<String> name, SearchOrder order, SystemTables system) {
+  public static Optional<Found> find(List<String> name, SearchOrder order, SystemRelations system) {
     String last = name.getLast();
     return SearchOrder.first(
         system.schemas(name, order),
         schema ->
             SystemSchemas.isSystem(schema)
-                ? system.find(schema, last).map(it -> new Found(schema, null, it))
+                ? system.relation(schema, last).map(it -> new Found(schema, null, it))
                 : order
                     .catalog()
                     .relation(order.databaseId(), schema, last)

@@ -12,10 +12,10 @@ import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
-import io.massifdb.sqlfrontend.bind.Access;
-import io.massifdb.sqlfrontend.bind.BoundQuery;
-import io.massifdb.sqlfrontend.bind.Heading;
-import io.massifdb.sqlfrontend.bind.policy.TablePolicies;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
@@ -23,8 +23,6 @@ import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.system.SequenceRow;
-import io.massifdb.sqlfrontend.system.SystemTable;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.RowLock;
@@ -72,7 +70,7 @@ public final class Relations {
     }
     scope.access().reads(relation, Access.ANY_COLUMN);
     if (!(relation instanceof TableDescriptor table)) {
-      return system(item, new SequenceRow((SequenceDescriptor) relation, found.schema()));
+      return system(item, SystemRelation.of((SequenceDescriptor) relation, found.schema()));
     }
     String name = alias == null ? table.name() : alias.name();
     RowLock lock = locks.of(name);
@@ -129,7 +127,7 @@ public final class Relations {
     return Source.of(rows, entry.with(attributes).renamed(item.alias()), scope);
   }
 
-  private Source system(FromItem.Table item, SystemTable table) {
+  private Source system(FromItem.Table item, SystemRelation table) {
     Rows rows = scope.rows(Scans.of(binding.cluster(), table));
     List<Attribute> attributes =
         rows.columns().stream()

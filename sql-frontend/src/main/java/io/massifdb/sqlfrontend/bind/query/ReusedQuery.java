@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.SharedScan;
-import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Contents;
 import io.massifdb.sqlfrontend.bind.scope.Errors;

@@ -9,7 +9,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlfrontend.bind.SqlBodies;
+import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;

@@ -4,7 +4,7 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.sqlfrontend.bind.Access;
+import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
-import io.massifdb.sqlfrontend.bind.Heading;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.function.IntFunction;
 import org.apache.calcite.rex.RexNode;

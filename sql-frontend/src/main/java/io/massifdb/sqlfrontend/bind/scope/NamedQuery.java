@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
-import io.massifdb.sqlfrontend.bind.BoundQuery;
+import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 
 /// A CTE or a view, as FROM reads it.
 public interface NamedQuery {

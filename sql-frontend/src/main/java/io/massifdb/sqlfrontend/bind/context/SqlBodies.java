@@ -1,0 +1,138 @@
+package io.massifdb.sqlfrontend.bind.context;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.routine.RoutineBody;
+import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.QueryBody;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Trees;
+import io.massifdb.sqlfrontend.tree.With;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The statements of routines in LANGUAGE sql, and what their names mean.
+public final class SqlBodies {
+  private SqlBodies() {}
+
+  public static List<ParsedStatement> statements(RoutineBody body) {
+    return SqlParser.parse(
+        body.form() == RoutineBody.Form.RETURN ? "SELECT " + body.source() : body.source());
+  }
+
+  /// Whether it is a standard body that consists of one query or expression.
+  public static boolean isOneQuery(RoutineBody body) {
+    if (!body.isStandard()) {
+      return false;
+    }
+    List<ParsedStatement> statements = statements(body);
+    return statements.size() == 1
+        && statements.getFirst().statement() instanceof Statement.Query query
+        && Trees.targets(query).isEmpty();
+  }
+
+  /// The names by which the statements read or change tables and views.
+  public static List<List<String>> tableNames(List<ParsedStatement> statements) {
+    List<List<String>> all = new ArrayList<>();
+    for (ParsedStatement parsed : statements) {
+      Statement statement = parsed.statement();
+      List<List<String>> read = new ArrayList<>();
+      List<@Nullable With> withs = new ArrayList<>();
+      withs.add(
+          switch (statement) {
+            case Statement.Change it -> it.with();
+            case Statement.Merge it -> it.with();
+            default -> null;
+          });
+      for (Node part : Trees.parts(statement)) {
+        Trees.forEach(
+            part,
+            node -> {
+              if (node instanceof FromItem.Table table) {
+                read.add(table.name());
+              } else if (node instanceof QueryExpr query) {
+                withs.add(query.with());
+              }
+            });
+      }
+      for (With with : withs) {
+        if (with != null) {
+          read.removeAll(Each.map(with.ctes(), it -> List.of(it.name())));
+        }
+      }
+      all.addAll(read);
+      Trees.targets(statement).forEach(it -> all.add(it.names));
+    }
+    return all;
+  }
+
+  /// For a standard body that is kept as written: a table that has taken over one of its
+  /// [names][#tableNames] since the routine was created. Null if there is none.
+  public static @Nullable Relation replacedTable(
+      RoutineDescriptor routine,
+      List<List<String>> names,
+      CatalogSnapshot catalog,
+      List<String> searchPath) {
+    return names.stream()
+        .flatMap(
+            it -> CatalogNames.relation(it, catalog, routine.databaseId(), searchPath).stream())
+        .filter(
+            it -> it instanceof TableDescriptor && !routine.body().references().contains(it.id()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /// Null unless the body is one query.
+  public static @Nullable QueryExpr soleQuery(RoutineBody body) {
+    List<ParsedStatement> statements = statements(body);
+    return statements.size() == 1
+            && statements.getFirst().asOf() == null
+            && statements.getFirst().statement() instanceof Statement.Query query
+        ? query.node()
+        : null;
+  }
+
+  /// Null unless the body is a SELECT of one expression without any clause.
+  public static @Nullable Expr soleExpression(RoutineBody body) {
+    List<ParsedStatement> statements = statements(body);
+    if (statements.size() != 1
+        || !(statements.getFirst().statement() instanceof Statement.Query query)
+        || !(query.node().body() instanceof QueryBody.Select select)
+        || select.targets().size() != 1) {
+      return null;
+    }
+    // The query holds the list, and the list the expression, and nothing else.
+    Expr value = select.targets().getFirst().value();
+    List<Node> below = Trees.children(query.node());
+    while (below.size() == 1 && !(below.getFirst() instanceof Expr)) {
+      below = Trees.children(below.getFirst());
+    }
+    return below.size() == 1 && select.from().isEmpty() ? value : null;
+  }
+
+  /// The inputs by their names, which the routine's name may qualify.
+  public static Variables variables(RoutineDescriptor routine) {
+    List<String> names = Each.map(routine.inputs(), RoutineParameter::name);
+    return name -> {
+      int qualified =
+          name.size() > 1 && name.getFirst().equals(routine.name())
+              ? names.indexOf(name.get(1))
+              : -1;
+      int plain = names.indexOf(name.getFirst());
+      return qualified >= 0
+          ? new Variables.Found(qualified, 2)
+          : plain >= 0 ? new Variables.Found(plain, 1) : null;
+    };
+  }
+}

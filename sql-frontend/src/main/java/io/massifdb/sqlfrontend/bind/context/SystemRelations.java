@@ -1,0 +1,21 @@
+package io.massifdb.sqlfrontend.bind.context;
+
+import io.massifdb.catalog.SearchOrder;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import java.util.List;
+import java.util.Optional;
+
+/// Tells the binder which system tables exist. The module `system-catalog` implements it.
+public interface SystemRelations {
+  Optional<SystemRelation> relation(String schema, String name);
+
+  /// The schemas to search for a relation, with `pg_catalog` where its table of that name stands.
+  default List<String> schemas(List<String> name, SearchOrder order) {
+    return relation(SystemSchemas.PG_CATALOG, name.getLast())
+            .filter(SystemRelation::yields)
+            .isPresent()
+        ? order.schemasForAddedName(name, SearchOrder::isRelation)
+        : order.schemas(name);
+  }
+}

@@ -1,0 +1,6 @@
+/// What a statement is bound against: catalog, search path, system tables, and the variables and
+/// bodies of routines.
+@NullMarked
+package io.massifdb.sqlfrontend.bind.context;
+
+import org.jspecify.annotations.NullMarked;

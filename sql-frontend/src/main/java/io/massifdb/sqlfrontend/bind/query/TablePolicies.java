@@ -1,0 +1,261 @@
+package io.massifdb.sqlfrontend.bind.query;
+
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.RowSecurity;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
+import io.massifdb.sqlfrontend.algebra.TypeFactory;
+import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.bind.scope.AccessLog;
+import io.massifdb.sqlfrontend.bind.scope.Binding;
+import io.massifdb.sqlfrontend.bind.scope.Clause;
+import io.massifdb.sqlfrontend.bind.scope.Column;
+import io.massifdb.sqlfrontend.bind.scope.Namespace;
+import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
+import io.massifdb.sqlfrontend.bind.scope.Rows;
+import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
+import org.apache.calcite.sql.SqlOperator;
+import org.apache.calcite.sql.fun.SqlStdOperatorTable;
+import org.apache.calcite.util.NlsString;
+import org.jspecify.annotations.Nullable;
+
+/// The policies of one table as they hold for one role: the statement's, or the owner of the view
+/// through which it reaches the table.
+public final class TablePolicies {
+  private static final SqlState INFINITE_RECURSION = new SqlState("42P17");
+
+  private final TableDescriptor table;
+  private final String schema;
+  private final List<Policy> policies;
+  private final Rights role;
+  private final AccessLog access;
+  private final Scope scope;
+  private final Binding binding;
+
+  /// A condition that is never NULL, and the error of a row that fails it.
+  public record Requirement(RexNode condition, String message) {}
+
+  /// Which row is tested, and how an error speaks of it.
+  public enum Test {
+    /// WITH CHECK.
+    NEW_ROW("new row", ""),
+    /// USING, for a new row that the statement reads.
+    RETURNED_ROW("new row", ""),
+    CONFLICTING_ROW("new row", " (USING expression)"),
+    MERGED_ROW("target row", " (USING expression)");
+
+    private final String row;
+    private final String clause;
+
+    Test(String row, String clause) {
+      this.row = row;
+      this.clause = clause;
+    }
+  }
+
+  private TablePolicies(
+      TableDescriptor table,
+      String schema,
+      List<Policy> policies,
+      Rights role,
+      AccessLog access,
+      Scope scope) {
+    this.table = table;
+    this.schema = schema;
+    this.policies = policies;
+    this.role = role;
+    this.access = access;
+    this.scope = scope;
+    this.binding = scope.binding();
+  }
+
+  /// Null when all rows are open to the role.
+  ///
+  /// @param access in whose name the table is used
+  public static @Nullable TablePolicies of(
+      TableDescriptor table, String schema, AccessLog access, Scope scope) {
+    TableDescriptor today = today(table, scope.binding());
+    RowSecurity security = today.properties().security();
+    if (!security.has(RowSecurity.Option.ENABLED)) {
+      return null;
+    }
+    Rights user = scope.binding().context().user();
+    Owner owner = access.owner();
+
+    Rights role = user == null || owner == null ? user : user.ofViewOwner(owner);
+    boolean restricts = role != null && RowSecurity.restricts(today, role);
+    scope.binding().user().note(new Access.OnPolicies(table.id(), table.name(), restricts));
+    return role != null && restricts
+        ? new TablePolicies(table, schema, security.policies(), role, access, scope)
+        : null;
+  }
+
+  /// Whether the conditions of a view come before all others.
+  public static boolean isBarrier(TableDescriptor view, Binding binding) {
+    return today(view, binding).properties().security().has(RowSecurity.Option.SECURITY_BARRIER);
+  }
+
+  /// A read of the past is bound under the catalog of its time, but today's rules hold for it.
+  public static TableDescriptor today(TableDescriptor table, Binding binding) {
+    Rights user = binding.context().user();
+    return user == null ? table : user.governing(table);
+  }
+
+  /// The rows of a scan that the policies of all these commands show.
+  public Rows visible(Rows rows, List<Policy.Command> commands) {
+    Set<RexNode> conditions = new LinkedHashSet<>();
+    Set<List<Policy>> applied = new HashSet<>();
+    for (Policy.Command command : commands) {
+      // A policy FOR ALL is tested once.
+      if (applied.add(Each.filter(policies, it -> it.governs(command, role)))) {
+        conditions.addAll(conditions(command, false, rows.columns()).values());
+      }
+    }
+    return rows.filter(combined(SqlStdOperatorTable.AND, List.copyOf(conditions)));
+  }
+
+  /// What the row must satisfy: the permissive policies together, then each restrictive one.
+  public List<Requirement> requirements(Policy.Command command, Test test, List<Column> row) {
+    List<Requirement> all = new ArrayList<>();
+    conditions(command, test == Test.NEW_ROW, row)
+        .forEach((name, condition) ->
+            all.add(
+                new Requirement(
+                    binding.test(SqlStdOperatorTable.IS_TRUE, condition),
+                    "%s violates row-level security policy%s%s for table \"%s\""
+                        .formatted(
+                            test.row,
+                            name.isEmpty() ? "" : " \"" + name + "\"",
+                            test.clause,
+                            table.name()))));
+    return all;
+  }
+
+  /// The value if the existing row passes the policies of these commands, else an error.
+  public RexNode guarded(
+      RexNode value, List<Policy.Command> commands, Test test, List<Column> row) {
+    List<Requirement> all = new ArrayList<>();
+    commands.forEach(command -> all.addAll(requirements(command, test, row)));
+    return guarded(value, all, SqlState.INSUFFICIENT_PRIVILEGE, binding);
+  }
+
+  /// The value, which is computed only after all requirements have held, one after the other.
+  public static RexNode guarded(
+      RexNode value, List<Requirement> requirements, SqlState state, Binding binding) {
+    if (requirements.isEmpty()) {
+      return value;
+    }
+    SqlType type = TypeFactory.sqlType(value.getType());
+    List<RexNode> alternatives = new ArrayList<>();
+    for (Requirement each : requirements) {
+      alternatives.add(binding.test(SqlStdOperatorTable.NOT, each.condition()));
+      alternatives.add(
+          binding.call(
+              type,
+              new ResolvedOperator(refusal(type, state)),
+              List.of(text(each.message(), binding))));
+    }
+    alternatives.add(value);
+    return binding.call(type, SqlStdOperatorTable.CASE, alternatives);
+  }
+
+  private static RexNode text(String value, Binding binding) {
+    return binding.call(
+        SqlType.TEXT,
+        SqlStdOperatorTable.CAST,
+        List.of(binding.rex().makeCharLiteral(new NlsString(value, null, null))));
+  }
+
+  /// Raises its argument as an error, in the place of a value of the type.
+  private static Function refusal(SqlType type, SqlState state) {
+    Function.Scalar raise =
+        (arguments, _) -> {
+          throw new SqlException(state, String.valueOf(arguments[0]));
+        };
+    return new Function(
+        "policy_violation",
+        List.of(SqlType.TEXT),
+        0,
+        type,
+        Function.Kind.SCALAR,
+        false,
+        Set.of(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY),
+        raise);
+  }
+
+  /// By the name of a restrictive policy; under the empty name the permissive ones.
+  private SortedMap<String, RexNode> conditions(
+      Policy.Command command, boolean ofNewRow, List<Column> row) {
+    SortedMap<String, RexNode> conditions = new TreeMap<>();
+    List<RexNode> permissive = new ArrayList<>();
+    for (Policy policy : policies) {
+      String sql = ofNewRow && policy.checkSql() != null ? policy.checkSql() : policy.usingSql();
+      if (sql != null && policy.governs(command, role)) {
+        RexNode condition = bind(policy, sql, row);
+        if (policy.permissive()) {
+          permissive.add(condition);
+        } else {
+          conditions.put(policy.name(), condition);
+        }
+      }
+    }
+    conditions.put(
+        "",
+        permissive.isEmpty()
+            ? binding.rex().makeLiteral(false)
+            : combined(SqlStdOperatorTable.OR, permissive));
+    return conditions;
+  }
+
+  private RexNode combined(SqlOperator operator, List<RexNode> conditions) {
+    // Calcite wants no AND right below an AND.
+    return conditions.size() == 1
+        ? conditions.getFirst()
+        : binding.call(
+            SqlType.BOOLEAN, operator, List.copyOf(RexUtil.flatten(conditions, operator)));
+  }
+
+  /// A policy may read each column of its row; its sub-queries take the role's privileges.
+  private RexNode bind(Policy policy, String sql, List<Column> row) {
+    if (!binding.openPolicies().add(policy.id())) {
+      throw new SqlException(
+          INFINITE_RECURSION,
+          "infinite recursion detected in policy for relation \"" + table.name() + "\"");
+    }
+    try {
+      RangeEntry entry =
+          RangeEntry.of(
+              table.name(),
+              null,
+              row,
+              new RangeEntry.Stored(table.id(), schema, table, AccessLog.NONE));
+      // It shares the statement's depth, so that the row's columns are its own.
+      Scope inside =
+          new Scope(
+              binding, null, scope.level(), Namespace.of(entry), Map.of(), Clause.POLICY, access);
+      return new ExpressionBinder(inside)
+          .condition(SqlParser.parseExpression(sql).node(), "POLICY");
+    } finally {
+      binding.openPolicies().remove(policy.id());
+    }
+  }
+}

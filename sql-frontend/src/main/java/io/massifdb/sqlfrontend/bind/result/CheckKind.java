@@ -1,0 +1,20 @@
+package io.massifdb.sqlfrontend.bind.result;
+
+/// What asks a new row to satisfy a condition.
+public enum CheckKind {
+  CONSTRAINT,
+  /// The bounds of a partition that the statement names.
+  PARTITION,
+  /// The bounds of the partition that a row was routed to before it changed.
+  ROUTED,
+  /// WITH CHECK OPTION.
+  VIEW,
+  /// A policy, of the row that INSERT proposes or UPDATE makes.
+  POLICY,
+  /// A policy, of the row that ON CONFLICT DO UPDATE makes.
+  POLICY_AFTER_CONFLICT;
+
+  public boolean isPolicy() {
+    return this == POLICY || this == POLICY_AFTER_CONFLICT;
+  }
+}

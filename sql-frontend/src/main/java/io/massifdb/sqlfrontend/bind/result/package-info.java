@@ -1,0 +1,5 @@
+/// What the binder returns: the algebra of a statement, its columns, and the privileges it needs.
+@NullMarked
+package io.massifdb.sqlfrontend.bind.result;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Which objects of a database need which others, for DROP, `pg_depend` and RESTORE.
-@NullMarked
-package io.massifdb.sqlfrontend.dependency;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The catalogs of extensions and of text search, and the names of their objects.
-@NullMarked
-package io.massifdb.sqlfrontend.system.extension;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The system tables and functions about publications and replication slots.
-@NullMarked
-package io.massifdb.sqlfrontend.system.replication;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What the catalogs and their functions show of users' routines.
-@NullMarked
-package io.massifdb.sqlfrontend.system.routine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,299 @@
+package io.massifdb.systemcatalog;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.sqlfrontend.bind.context.SystemRelations;
+import io.massifdb.systemcatalog.activity.MassifContention;
+import io.massifdb.systemcatalog.activity.MassifLockWaits;
+import io.massifdb.systemcatalog.activity.PgCursors;
+import io.massifdb.systemcatalog.activity.PgLocks;
+import io.massifdb.systemcatalog.activity.PgPreparedStatements;
+import io.massifdb.systemcatalog.activity.PgStatActivity;
+import io.massifdb.systemcatalog.activity.PgStatProgressCopy;
+import io.massifdb.systemcatalog.activity.PgStatProgressCreateIndex;
+import io.massifdb.systemcatalog.activity.PgStatSsl;
+import io.massifdb.systemcatalog.cluster.MassifClusterSettings;
+import io.massifdb.systemcatalog.cluster.MassifHistoryHolds;
+import io.massifdb.systemcatalog.cluster.MassifHotRanges;
+import io.massifdb.systemcatalog.cluster.MassifMetrics;
+import io.massifdb.systemcatalog.cluster.MassifNodes;
+import io.massifdb.systemcatalog.cluster.MassifPlacementViolations;
+import io.massifdb.systemcatalog.cluster.MassifRanges;
+import io.massifdb.systemcatalog.cluster.MassifStorageKeys;
+import io.massifdb.systemcatalog.cluster.MassifZones;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
+import io.massifdb.systemcatalog.extension.SearchCatalog;
+import io.massifdb.systemcatalog.informationschema.InformationCatalogName;
+import io.massifdb.systemcatalog.informationschema.InformationCharacterSets;
+import io.massifdb.systemcatalog.informationschema.InformationCheckConstraints;
+import io.massifdb.systemcatalog.informationschema.InformationCollations;
+import io.massifdb.systemcatalog.informationschema.InformationColumnPrivileges;
+import io.massifdb.systemcatalog.informationschema.InformationColumns;
+import io.massifdb.systemcatalog.informationschema.InformationConstraintColumnUsage;
+import io.massifdb.systemcatalog.informationschema.InformationConstraintTableUsage;
+import io.massifdb.systemcatalog.informationschema.InformationDomains;
+import io.massifdb.systemcatalog.informationschema.InformationEnabledRoles;
+import io.massifdb.systemcatalog.informationschema.InformationKeyColumnUsage;
+import io.massifdb.systemcatalog.informationschema.InformationParameters;
+import io.massifdb.systemcatalog.informationschema.InformationReferentialConstraints;
+import io.massifdb.systemcatalog.informationschema.InformationRoles;
+import io.massifdb.systemcatalog.informationschema.InformationRoutinePrivileges;
+import io.massifdb.systemcatalog.informationschema.InformationRoutines;
+import io.massifdb.systemcatalog.informationschema.InformationSchemata;
+import io.massifdb.systemcatalog.informationschema.InformationSequences;
+import io.massifdb.systemcatalog.informationschema.InformationTableConstraints;
+import io.massifdb.systemcatalog.informationschema.InformationTablePrivileges;
+import io.massifdb.systemcatalog.informationschema.InformationTables;
+import io.massifdb.systemcatalog.informationschema.InformationTriggeredColumns;
+import io.massifdb.systemcatalog.informationschema.InformationTriggers;
+import io.massifdb.systemcatalog.informationschema.InformationViews;
+import io.massifdb.systemcatalog.partition.PartitionCatalog;
+import io.massifdb.systemcatalog.pgcatalog.PgAggregate;
+import io.massifdb.systemcatalog.pgcatalog.PgAttrdef;
+import io.massifdb.systemcatalog.pgcatalog.PgAttribute;
+import io.massifdb.systemcatalog.pgcatalog.PgAuthMembers;
+import io.massifdb.systemcatalog.pgcatalog.PgAuthid;
+import io.massifdb.systemcatalog.pgcatalog.PgCast;
+import io.massifdb.systemcatalog.pgcatalog.PgClass;
+import io.massifdb.systemcatalog.pgcatalog.PgCollation;
+import io.massifdb.systemcatalog.pgcatalog.PgConstraint;
+import io.massifdb.systemcatalog.pgcatalog.PgDatabase;
+import io.massifdb.systemcatalog.pgcatalog.PgDbRoleSetting;
+import io.massifdb.systemcatalog.pgcatalog.PgDefaultAcl;
+import io.massifdb.systemcatalog.pgcatalog.PgDepend;
+import io.massifdb.systemcatalog.pgcatalog.PgDescription;
+import io.massifdb.systemcatalog.pgcatalog.PgEnum;
+import io.massifdb.systemcatalog.pgcatalog.PgGroup;
+import io.massifdb.systemcatalog.pgcatalog.PgIndex;
+import io.massifdb.systemcatalog.pgcatalog.PgIndexes;
+import io.massifdb.systemcatalog.pgcatalog.PgLanguage;
+import io.massifdb.systemcatalog.pgcatalog.PgLargeobjectMetadata;
+import io.massifdb.systemcatalog.pgcatalog.PgMatviews;
+import io.massifdb.systemcatalog.pgcatalog.PgNamespace;
+import io.massifdb.systemcatalog.pgcatalog.PgOpclass;
+import io.massifdb.systemcatalog.pgcatalog.PgOperator;
+import io.massifdb.systemcatalog.pgcatalog.PgPolicies;
+import io.massifdb.systemcatalog.pgcatalog.PgPolicy;
+import io.massifdb.systemcatalog.pgcatalog.PgProc;
+import io.massifdb.systemcatalog.pgcatalog.PgRange;
+import io.massifdb.systemcatalog.pgcatalog.PgRewrite;
+import io.massifdb.systemcatalog.pgcatalog.PgRoles;
+import io.massifdb.systemcatalog.pgcatalog.PgSequence;
+import io.massifdb.systemcatalog.pgcatalog.PgSequences;
+import io.massifdb.systemcatalog.pgcatalog.PgSettings;
+import io.massifdb.systemcatalog.pgcatalog.PgShadow;
+import io.massifdb.systemcatalog.pgcatalog.PgTables;
+import io.massifdb.systemcatalog.pgcatalog.PgTimezones;
+import io.massifdb.systemcatalog.pgcatalog.PgTrigger;
+import io.massifdb.systemcatalog.pgcatalog.PgType;
+import io.massifdb.systemcatalog.pgcatalog.PgUser;
+import io.massifdb.systemcatalog.pgcatalog.PgViews;
+import io.massifdb.systemcatalog.replication.PgReplicationSlots;
+import io.massifdb.systemcatalog.replication.PgStatReplication;
+import io.massifdb.systemcatalog.replication.PublicationCatalog;
+import io.massifdb.systemcatalog.statistics.StatisticsViews;
+import io.massifdb.systemcatalog.table.EmptyTable;
+import io.massifdb.systemcatalog.table.FixedTable;
+import io.massifdb.systemcatalog.table.SystemTable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The registry of system tables. A new table is added here and to `columns.txt`. Immutable.
+public final class SystemTables implements SystemRelations {
+  /// Tables of pg_catalog about things that MassifDB does not have.
+  private static final List<String> EMPTY =
+      List.of(
+          "pg_amproc",
+          "pg_conversion",
+          "pg_event_trigger",
+          "pg_foreign_data_wrapper",
+          "pg_foreign_server",
+          "pg_foreign_table",
+          "pg_init_privs",
+          "pg_largeobject",
+          "pg_parameter_acl",
+          "pg_prepared_xacts",
+          "pg_replication_origin",
+          "pg_rules",
+          "pg_seclabel",
+          "pg_seclabels",
+          "pg_shdepend",
+          "pg_shdescription",
+          "pg_shseclabel",
+          "pg_stat_progress_analyze",
+          "pg_stat_progress_basebackup",
+          "pg_stat_progress_cluster",
+          "pg_stat_progress_vacuum",
+          "pg_stat_replication_slots",
+          "pg_stat_slru",
+          "pg_stat_subscription",
+          "pg_stat_subscription_stats",
+          "pg_stat_user_functions",
+          "pg_stat_wal_receiver",
+          "pg_stat_xact_user_functions",
+          "pg_statistic_ext",
+          "pg_subscription",
+          "pg_transform",
+          "pg_user_mapping",
+          "pg_user_mappings");
+
+  private static final List<String> EMPTY_INFORMATION =
+      List.of("domain_constraints", "foreign_tables", "user_defined_types");
+
+  private static final SystemTables STANDARD = new SystemTables();
+
+  private final Map<List<String>, SystemTable> tables = new LinkedHashMap<>();
+
+  private SystemTables() {
+    for (SystemTable table : listed()) {
+      if (tables.put(List.of(table.relation().schema(), table.name()), table) != null) {
+        throw new AssertionError("two system tables of one name: " + table.name());
+      }
+    }
+  }
+
+  public static SystemTables standard() {
+    return STANDARD;
+  }
+
+  @Override
+  public Optional<SystemRelation> relation(String schema, String name) {
+    return find(schema, name).map(SystemTable::relation);
+  }
+
+  public Optional<SystemTable> find(String schema, String name) {
+    return Optional.ofNullable(tables.get(List.of(schema, name)));
+  }
+
+  public Optional<SystemTable> findInPgCatalog(String name) {
+    return find(SystemSchemas.PG_CATALOG, name);
+  }
+
+  public List<SystemTable> all() {
+    return List.copyOf(tables.values());
+  }
+
+  private static List<SystemTable> listed() {
+    List<SystemTable> tables = new ArrayList<>();
+    tables.addAll(computed());
+    tables.addAll(StatisticsViews.all());
+    tables.addAll(PublicationCatalog.tables());
+    tables.addAll(PartitionCatalog.tables());
+    tables.addAll(fixed());
+    tables.addAll(ExtensionCatalog.tables());
+    tables.addAll(SearchCatalog.tables());
+    tables.addAll(information());
+    EMPTY.forEach(name -> tables.add(new EmptyTable(name)));
+    EMPTY_INFORMATION.forEach(
+        name -> tables.add(new EmptyTable(SystemSchemas.INFORMATION_SCHEMA, name)));
+    return tables;
+  }
+
+  private static List<SystemTable> computed() {
+    return List.of(
+        new PgClass(),
+        new PgAttribute(),
+        new PgAttrdef(),
+        new PgNamespace(),
+        new PgType(),
+        new PgEnum(),
+        new PgIndex(),
+        new PgConstraint(),
+        new PgCast(),
+        new PgProc(),
+        new PgAggregate(),
+        new PgOperator(),
+        new PgSequence(),
+        new PgSequences(),
+        new PgDepend(),
+        PgDescription.TABLE,
+        new PgRewrite(),
+        new PgDatabase(),
+        new PgDbRoleSetting(),
+        new PgDefaultAcl(),
+        new PgAuthid(),
+        new PgAuthMembers(),
+        new PgRoles(),
+        new PgShadow(),
+        new PgUser(),
+        new PgGroup(),
+        new PgSettings(),
+        new PgTables(),
+        new PgTrigger(),
+        new PgViews(),
+        new PgMatviews(),
+        new PgPolicy(),
+        new PgPolicies(),
+        new PgIndexes(),
+        new PgStatActivity(),
+        new PgStatSsl(),
+        new PgReplicationSlots(),
+        new PgStatReplication(),
+        new PgLocks(),
+        new MassifLockWaits(),
+        new MassifContention(),
+        new PgStatProgressCopy(),
+        new PgStatProgressCreateIndex(),
+        new PgPreparedStatements(),
+        new PgCursors(),
+        new PgLargeobjectMetadata(),
+        new PgTimezones("pg_timezone_names", true),
+        new PgTimezones("pg_timezone_abbrevs", false),
+        new MassifHistoryHolds(),
+        new MassifStorageKeys(),
+        new MassifHotRanges(),
+        new MassifZones(),
+        new MassifPlacementViolations(),
+        new MassifClusterSettings(),
+        new MassifMetrics(),
+        new MassifNodes(),
+        new MassifRanges());
+  }
+
+  private static List<SystemTable> fixed() {
+    return List.of(
+        PgOpclass.classes(),
+        PgOpclass.families(),
+        new FixedTable("pg_amop"),
+        new FixedTable("pg_am"),
+        new PgCollation(),
+        new PgRange(),
+        new PgLanguage(),
+        new FixedTable("pg_tablespace"));
+  }
+
+  private static List<SystemTable> information() {
+    return List.of(
+        new InformationCatalogName(),
+        new InformationSchemata(),
+        new InformationTables(),
+        new InformationColumns(),
+        new InformationDomains(),
+        new InformationRoutines(),
+        new InformationParameters(),
+        new InformationRoutinePrivileges("routine_privileges", false),
+        new InformationRoutinePrivileges("role_routine_grants", true),
+        new InformationTriggers(),
+        new InformationTriggeredColumns(),
+        new InformationViews(),
+        new InformationSequences(),
+        new InformationTableConstraints(),
+        new InformationKeyColumnUsage(),
+        new InformationConstraintColumnUsage(),
+        new InformationConstraintTableUsage(),
+        new InformationReferentialConstraints(),
+        new InformationCheckConstraints(),
+        new InformationCharacterSets(),
+        new InformationCollations(),
+        new InformationEnabledRoles(),
+        new InformationRoles("applicable_roles", false),
+        new InformationRoles("administrable_role_authorizations", true),
+        new InformationTablePrivileges("table_privileges", false),
+        new InformationTablePrivileges("role_table_grants", true),
+        new InformationColumnPrivileges("column_privileges", false),
+        new InformationColumnPrivileges("role_column_grants", true));
+  }
+}

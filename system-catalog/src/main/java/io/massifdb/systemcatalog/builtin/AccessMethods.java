@@ -1,0 +1,86 @@
+package io.massifdb.systemcatalog.builtin;
+
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.inverted.OperatorClasses;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.systemcatalog.database.TableIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// What the catalog says of an index's access method and operator classes.
+public final class AccessMethods {
+  private static final long BTREE = 403;
+  private static final Map<String, Long> OIDS =
+      Map.of(
+          "btree", BTREE, "gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L);
+
+  /// The classes of inverted indexes are numbered from here, each with a family of the same oid.
+  private static final long FIRST_CLASS = 8500;
+
+  private AccessMethods() {}
+
+  public static long oid(String method) {
+    return OIDS.getOrDefault(method, BTREE);
+  }
+
+  /// Null when no access method of indexes has the oid.
+  public static @Nullable String name(long oid) {
+    return OIDS.keySet().stream().filter(name -> oid(name) == oid).findAny().orElse(null);
+  }
+
+  public static long oid(IndexDescriptor index) {
+    IndexMethod method = index.method();
+    return method == null ? BTREE : oid(method.name());
+  }
+
+  public static long oid(OperatorClass operatorClass) {
+    return FIRST_CLASS + OperatorClasses.all().indexOf(operatorClass);
+  }
+
+  /// The oid of the class of the key column at a place.
+  public static long operatorClass(IndexDescriptor index, int place, SqlType type) {
+    IndexMethod method = index.method();
+    OperatorClass named = method == null ? null : method.operatorClass(place);
+    return named == null ? TypeCatalog.operatorClass(type) : oid(named);
+  }
+
+  /// `pg_constraint.conexclop`; null unless the index belongs to an exclusion constraint.
+  public static @Nullable ArrayValue exclusionOperators(TableIndex found) {
+    IndexMethod method = found.index().method();
+    if (method == null || !method.excludes()) {
+      return null;
+    }
+    List<Long> oids = new ArrayList<>();
+    for (int id : found.index().columnIds()) {
+      SqlType type = found.table().column(id).type().withoutModifiers();
+      String name = method.operators().get(oids.size());
+      long operand =
+          FunctionLibrary.resolveOrThrow(name, List.of(type, type))
+              .function()
+              .arguments()
+              .getFirst()
+              .oid();
+      oids.add(
+          FunctionCatalog.operators().stream()
+              .filter(it -> it.name().equals(name) && it.left() == operand && it.right() == operand)
+              .map(FunctionCatalog.OperatorEntry::oid)
+              .findFirst()
+              .orElse(0L));
+    }
+    return ArrayValue.of(SqlType.OID, oids);
+  }
+
+  /// `pg_class.reloptions`; null for none.
+  public static @Nullable ArrayValue options(IndexDescriptor index) {
+    IndexMethod method = index.method();
+    return method == null || method.options().isEmpty()
+        ? null
+        : ArrayValue.of(SqlType.TEXT, method.options());
+  }
+}

@@ -1,0 +1,109 @@
+package io.massifdb.systemcatalog.database;
+
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import java.util.ArrayList;
+import java.util.List;
+
+/// One row of `pg_constraint`.
+public sealed interface ConstraintView {
+  long oid();
+
+  TableDescriptor table();
+
+  String name();
+
+  /// Ids of the columns that it constrains.
+  List<Integer> columnIds();
+
+  default ForeignKey.Timing timing() {
+    if (this instanceof KeyConstraint key) {
+      return key.key().index().timing();
+    }
+    return this instanceof Reference reference
+        ? reference.foreignKey().timing()
+        : ForeignKey.Timing.NOT_DEFERRABLE;
+  }
+
+  /// A PRIMARY KEY, UNIQUE or EXCLUDE constraint. It has the oid of its index.
+  record KeyConstraint(TableIndex key) implements ConstraintView {
+    @Override
+    public long oid() {
+      return key.index().oid();
+    }
+
+    @Override
+    public TableDescriptor table() {
+      return key.table();
+    }
+
+    @Override
+    public String name() {
+      return key.index().name();
+    }
+
+    @Override
+    public List<Integer> columnIds() {
+      return key.index().columnIds();
+    }
+  }
+
+  /// A CHECK constraint.
+  record Check(long oid, TableDescriptor table, CheckConstraint check) implements ConstraintView {
+    public Definition condition() {
+      return new Definition(
+          table, Definition.Kind.CHECK, table.checks().indexOf(check), check.expressionSql());
+    }
+
+    @Override
+    public String name() {
+      return check.name();
+    }
+
+    @Override
+    public List<Integer> columnIds() {
+      return check.columnIds();
+    }
+  }
+
+  /// A FOREIGN KEY constraint.
+  record Reference(long oid, TableDescriptor table, ForeignKey foreignKey)
+      implements ConstraintView {
+    @Override
+    public String name() {
+      return foreignKey.name();
+    }
+
+    @Override
+    public List<Integer> columnIds() {
+      return foreignKey.columnIds();
+    }
+  }
+
+  /// Those that the SQL standard knows: all but EXCLUDE.
+  static List<ConstraintView> standardOf(TableDescriptor table) {
+    return of(table).stream()
+        .filter(it -> !(it instanceof KeyConstraint key && key.key().index().excludes()))
+        .toList();
+  }
+
+  /// The constraints of a table: keys, checks, references.
+  static List<ConstraintView> of(TableDescriptor table) {
+    List<ConstraintView> constraints = new ArrayList<>();
+    for (TableIndex index : DatabaseView.indexes(table)) {
+      if (index.isConstraint()) {
+        constraints.add(new KeyConstraint(index));
+      }
+    }
+    int number = 0;
+    for (CheckConstraint check : table.checks()) {
+      constraints.add(new Check(SyntheticOids.of(table.id(), number++), table, check));
+    }
+    for (ForeignKey foreignKey : table.foreignKeys()) {
+      constraints.add(new Reference(foreignKey.oid(), table, foreignKey));
+    }
+    return constraints;
+  }
+}

@@ -1,0 +1,468 @@
+package io.massifdb.systemcatalog.database;
+
+import io.massifdb.catalog.CatalogCollations;
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.deparse.Deparser;
+import io.massifdb.sqlfrontend.deparse.Style;
+import io.massifdb.systemcatalog.database.RelationView.Attribute;
+import io.massifdb.systemcatalog.database.RelationView.Kind;
+import io.massifdb.systemcatalog.listing.ListedRelations;
+import io.massifdb.systemcatalog.state.SystemContext;
+import io.massifdb.systemcatalog.state.SystemState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The database of a [SystemContext] as PostgreSQL's catalog would describe it: schemas, relations
+/// and owners by oid, system tables among them. Only the methods that return all objects of a kind
+/// take time that grows with the schema. Immutable.
+public final class DatabaseView {
+  public static final long BOOTSTRAP_ROLE = 10;
+  static final Owner SYSTEM_OWNER = Owner.named("postgres");
+
+  /// A schema, from a descriptor or part of the program.
+  public record SchemaView(long oid, String name, Owner owner) {}
+
+  static final List<SchemaView> SYSTEM_SCHEMAS =
+      List.of(
+          new SchemaView(SystemSchemas.PG_CATALOG_OID, SystemSchemas.PG_CATALOG, SYSTEM_OWNER),
+          new SchemaView(
+              SystemSchemas.INFORMATION_SCHEMA_OID, SystemSchemas.INFORMATION_SCHEMA, SYSTEM_OWNER),
+          new SchemaView(
+              SystemSchemas.MASSIF_INTERNAL_OID, SystemSchemas.MASSIF_INTERNAL, SYSTEM_OWNER));
+
+  private final CatalogSnapshot catalog;
+  private final long id;
+  private final @Nullable SystemContext context;
+
+  public DatabaseView(SystemContext context) {
+    this.catalog = context.catalog();
+    this.id = context.databaseId();
+    this.context = context;
+  }
+
+  /// Without a session, for what all sessions share.
+  public DatabaseView(CatalogSnapshot catalog, long id) {
+    this.catalog = catalog;
+    this.id = id;
+    this.context = null;
+  }
+
+  public long id() {
+    return id;
+  }
+
+  public SystemContext context() {
+    if (context == null) {
+      throw new AssertionError("what all sessions share must not depend on one of them");
+    }
+    return context;
+  }
+
+  public CatalogSnapshot catalog() {
+    return catalog;
+  }
+
+  public SystemState state() {
+    return context().state();
+  }
+
+  private DatabaseCache cache() {
+    return DatabaseCache.of(catalog, id);
+  }
+
+  /// The extensions that tables and views depend on. The first call for a snapshot visits them all.
+  public Set<Extension> extensionsInUse() {
+    return cache().extensionsInUse();
+  }
+
+  /// Prints definitions for the session.
+  public Deparser deparser() {
+    return new Deparser(
+        BindContext.of(catalog(), id, context().searchPath(), ListedRelations.ALL),
+        state().values());
+  }
+
+  /// As PostgreSQL shows it; null for null.
+  public @Nullable String text(@Nullable Definition definition) {
+    return definition == null ? null : deparser().shown(definition, Style.PLAIN);
+  }
+
+  public CatalogCollations collations() {
+    return new CatalogCollations(catalog(), id);
+  }
+
+  public String name() {
+    return descriptor().map(DatabaseDescriptor::name).orElse("");
+  }
+
+  public Optional<DatabaseDescriptor> descriptor() {
+    return catalog().database(id);
+  }
+
+  public List<SchemaView> schemas() {
+    List<SchemaView> schemas = new ArrayList<>(SYSTEM_SCHEMAS);
+    for (SchemaDescriptor schema : catalog().schemas(id)) {
+      schemas.add(view(schema));
+    }
+    return schemas;
+  }
+
+  public Optional<SchemaView> schema(String name) {
+    for (SchemaView schema : SYSTEM_SCHEMAS) {
+      if (schema.name().equals(name)) {
+        return Optional.of(schema);
+      }
+    }
+    return catalog.schema(id, name).map(DatabaseView::view);
+  }
+
+  public Optional<SchemaView> schema(long oid) {
+    for (SchemaView schema : SYSTEM_SCHEMAS) {
+      if (schema.oid() == oid) {
+        return Optional.of(schema);
+      }
+    }
+    return catalog.schema(oid).filter(it -> it.databaseId() == id).map(DatabaseView::view);
+  }
+
+  private static SchemaView view(SchemaDescriptor schema) {
+    return new SchemaView(schema.id(), schema.name(), schema.owner());
+  }
+
+  public String schemaName(long oid) {
+    return schema(oid).map(SchemaView::name).orElse("");
+  }
+
+  /// The users' objects that have this oid, or may have a part with it: an index, a constraint, a
+  /// default, a rule, a trigger, a policy, the type of their arrays.
+  public List<Relation> owners(long oid) {
+    List<Relation> owners = new ArrayList<>(catalog.ownersOfPart(oid));
+    catalog.relation(oid).ifPresent(owners::add);
+    long table = RowType.tableOf((int) oid);
+    if (table != oid) {
+      catalog.table(table).ifPresent(owners::add);
+    }
+    SyntheticOids.owners(oid, catalog.highestRelationId())
+        .forEach(owner -> catalog.relation(owner).ifPresent(owners::add));
+    owners.removeIf(it -> it.databaseId() != id);
+    return owners;
+  }
+
+  /// The tables and views among the [#owners].
+  public Stream<TableDescriptor> owningTables(long oid) {
+    return owners(oid).stream()
+        .filter(TableDescriptor.class::isInstance)
+        .map(TableDescriptor.class::cast);
+  }
+
+  /// The oid of a role, the bootstrap one's where there is no role of this name.
+  public long roleOid(Owner owner) {
+    return owner.role(catalog()).map(RoleDescriptor::id).orElse(BOOTSTRAP_ROLE);
+  }
+
+  public String roleName(Owner owner) {
+    return owner.name(catalog());
+  }
+
+  public List<TableDescriptor> tables() {
+    return catalog().tables(id);
+  }
+
+  public List<SequenceDescriptor> sequences() {
+    return catalog().sequences(id);
+  }
+
+  /// Whether the sequence belongs to an identity column, not to a serial one.
+  public boolean isIdentity(SequenceDescriptor sequence) {
+    return table(sequence.ownerTableId())
+        .flatMap(table -> table.findColumn(sequence.ownerColumnId()))
+        .filter(column -> column.filling().isIdentity())
+        .isPresent();
+  }
+
+  public List<TypeDescriptor> types() {
+    return catalog().types(id);
+  }
+
+  /// The user's type, or the row type of a table, that has this oid, or whose array has.
+  public Optional<TypeDescriptor> type(long oid) {
+    return CatalogTypes.descriptor(oid, catalog, id)
+        .or(() -> table(RowType.tableOf((int) oid)).map(DatabaseView::rowType));
+  }
+
+  public static TypeDescriptor rowType(TableDescriptor table) {
+    RowType row = CatalogTypes.rowType(table);
+    return new TypeDescriptor(
+        table.id(),
+        table.databaseId(),
+        table.schemaId(),
+        table.name(),
+        SqlType.row(row),
+        table.version(),
+        table.owner());
+  }
+
+  public static List<TableIndex> indexes(TableDescriptor table) {
+    List<TableIndex> indexes = new ArrayList<>();
+    for (IndexDescriptor index : table.allIndexes()) {
+      if (index.id() != table.primary().id() || !table.hasImplicitKey()) {
+        indexes.add(new TableIndex(table, index));
+      }
+    }
+    return indexes;
+  }
+
+  public Optional<TableIndex> index(long oid) {
+    RelationView relation = relation(oid).orElse(null);
+    IndexDescriptor index = relation == null ? null : relation.index();
+    return relation != null
+            && index != null
+            && relation.descriptor() instanceof TableDescriptor table
+        ? Optional.of(new TableIndex(table, index))
+        : Optional.empty();
+  }
+
+  public Optional<TableDescriptor> table(long oid) {
+    return catalog().table(oid).filter(table -> table.databaseId() == id);
+  }
+
+  /// Everything that `pg_class` lists.
+  public List<RelationView> relations() {
+    List<RelationView> all = new ArrayList<>(SystemRelationViews.all());
+    Stream.of(tables(), sequences(), types())
+        .<Relation>flatMap(List::stream)
+        .forEach(it -> addWithIndexes(it, all));
+    return all;
+  }
+
+  /// The relation of this id, and the indexes of a table. An index has no id of its own.
+  public List<RelationView> relationsOf(long objectId) {
+    List<RelationView> found = new ArrayList<>();
+    Optional.ofNullable(SystemRelationViews.of(objectId)).ifPresent(found::add);
+    catalog
+        .relation(objectId)
+        .filter(it -> it.databaseId() == id)
+        .ifPresent(it -> addWithIndexes(it, found));
+    return found;
+  }
+
+  private void addWithIndexes(Relation relation, List<RelationView> found) {
+    listed(relation).ifPresent(found::add);
+    if (relation instanceof TableDescriptor table) {
+      indexes(table).forEach(index -> found.add(listed(index)));
+    }
+  }
+
+  /// Empty for what `pg_class` does not list.
+  private Optional<RelationView> listed(Relation relation) {
+    return switch (relation) {
+      case TableDescriptor table -> Optional.of(cache().relation(table.id(), () -> view(table)));
+      case SequenceDescriptor sequence -> Optional.of(view(sequence));
+      case TypeDescriptor type -> view(type);
+      case RoutineDescriptor _ -> Optional.empty();
+    };
+  }
+
+  private RelationView listed(TableIndex index) {
+    return cache().relation(index.index().oid(), () -> view(index));
+  }
+
+  private Optional<RelationView> view(TypeDescriptor type) {
+    RowType row = type.type().row();
+    if (row == null || type.isDomain()) {
+      return Optional.empty();
+    }
+    List<Attribute> fields = new ArrayList<>();
+    row.fields()
+        .forEach(field ->
+            fields.add(new Attribute(fields.size() + 1, field.name(), field.type(), false)));
+    return Optional.of(
+        new RelationView(
+            type.id(),
+            type.schemaId(),
+            schemaName(type.schemaId()),
+            type.name(),
+            Kind.COMPOSITE_TYPE,
+            type.owner(),
+            fields,
+            type,
+            null));
+  }
+
+  public Optional<RelationView> relation(long oid) {
+    Relation stored = catalog.relation(oid).orElse(null);
+    if (stored != null && stored.databaseId() == id) {
+      return listed(stored);
+    }
+    return owningTables(oid)
+        .flatMap(table -> indexes(table).stream())
+        .filter(it -> it.index().oid() == oid)
+        .findFirst()
+        .map(this::listed)
+        .or(() -> Optional.ofNullable(SystemRelationViews.of(oid)));
+  }
+
+  public Optional<ConstraintView> constraint(long oid) {
+    return owningTables(oid)
+        .flatMap(table -> ConstraintView.of(table).stream())
+        .filter(it -> it.oid() == oid)
+        .findFirst();
+  }
+
+  public Optional<TableDescriptor> tableOfTrigger(long oid) {
+    return owningTables(oid)
+        .filter(table -> Each.any(table.triggers().list(), it -> it.oid() == oid))
+        .findFirst();
+  }
+
+  public Optional<RelationView> relation(String schema, String name) {
+    return ListedRelations.ALL
+        .relation(schema, name)
+        .map(it -> SystemRelationViews.of(it.oid()))
+        .or(() -> catalog().relation(id, schema, name).flatMap(this::listed))
+        .or(() -> catalog().schema(id, schema).flatMap(it -> index(it, name)));
+  }
+
+  private Optional<RelationView> index(SchemaDescriptor schema, String name) {
+    return catalog().tableOfIndex(schema.id(), name).stream()
+        .flatMap(table -> indexes(table).stream())
+        .filter(it -> it.index().name().equals(name))
+        .findFirst()
+        .map(this::listed);
+  }
+
+  /// The relation that this name means without a schema, by the search path.
+  public Optional<RelationView> visible(String name) {
+    return SearchOrder.first(
+        ListedRelations.ALL.schemas(List.of(name), order()), schema -> relation(schema, name));
+  }
+
+  public SearchOrder order() {
+    return new SearchOrder(catalog(), id, context().searchPath());
+  }
+
+  /// The user's type that this name means without a schema.
+  public Optional<TypeDescriptor> visibleType(String name) {
+    return CatalogTypes.defined(List.of(name), order()).flatMap(found -> type(found.id()));
+  }
+
+  /// The search path with pg_catalog, which comes first unless the path names it.
+  public List<String> searchPath() {
+    return CatalogNames.withImplicit(context().searchPath());
+  }
+
+  private RelationView view(TableDescriptor table) {
+    List<Attribute> attributes = new ArrayList<>();
+    for (ColumnDescriptor column : table.visibleColumns()) {
+      attributes.add(
+          new Attribute(
+              table.columnNumber(column.id()),
+              column.name(),
+              column.type(),
+              !column.nullable(),
+              column.defaultSql() == null || column.filling().isIdentity()
+                  ? null
+                  : Definition.of(table, column.id()),
+              column.ownedSequenceId(),
+              column.filling()));
+    }
+    return new RelationView(
+        table.id(),
+        table.schemaId(),
+        schemaName(table.schemaId()),
+        table.name(),
+        switch (table.kind()) {
+          case TABLE -> Kind.TABLE;
+          case VIEW -> Kind.VIEW;
+          case MATERIALIZED_VIEW -> Kind.MATERIALIZED_VIEW;
+        },
+        table.owner(),
+        attributes,
+        table,
+        null);
+  }
+
+  private RelationView view(TableIndex found) {
+    TableDescriptor table = found.table();
+    List<Attribute> attributes = new ArrayList<>();
+    List<Integer> columnIds = new ArrayList<>();
+    found.index().columns().stream().map(IndexColumn::columnId).forEach(columnIds::add);
+    columnIds.addAll(found.index().storedColumnIds());
+    for (int columnId : columnIds) {
+      ColumnDescriptor column = table.column(columnId);
+      attributes.add(
+          new Attribute(
+              attributes.size() + 1, indexColumnName(column, attributes), column.type(), false));
+    }
+    return new RelationView(
+        found.index().oid(),
+        table.schemaId(),
+        schemaName(table.schemaId()),
+        found.index().name(),
+        Kind.INDEX,
+        table.owner(),
+        attributes,
+        table,
+        found.index());
+  }
+
+  /// PostgreSQL calls the columns of expressions `expr`, `expr1` ...
+  private static String indexColumnName(ColumnDescriptor column, List<Attribute> before) {
+    if (!column.hidden()) {
+      return column.name();
+    }
+    long expressions = before.stream().filter(it -> it.name().startsWith("expr")).count();
+    return expressions == 0 ? "expr" : "expr" + expressions;
+  }
+
+  private RelationView view(SequenceDescriptor sequence) {
+    return new RelationView(
+        sequence.id(),
+        sequence.schemaId(),
+        schemaName(sequence.schemaId()),
+        sequence.name(),
+        Kind.SEQUENCE,
+        sequence.owner(),
+        List.of(
+            new Attribute(1, "last_value", SqlType.INT8, true),
+            new Attribute(2, "log_cnt", SqlType.INT8, true),
+            new Attribute(3, "is_called", SqlType.BOOLEAN, true)),
+        sequence,
+        null);
+  }
+
+  /// Operators among them, with their types as they are now.
+  public List<RoutineDescriptor> routines() {
+    return catalog.schemas(id).stream()
+        .flatMap(schema -> catalog.routinesIn(schema.id()).stream())
+        .map(it -> CatalogRoutines.current(it, catalog))
+        .toList();
+  }
+}

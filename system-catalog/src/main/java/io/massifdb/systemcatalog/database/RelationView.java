@@ -1,0 +1,90 @@
+package io.massifdb.systemcatalog.database;
+
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Anything that has a row in `pg_class`, whether it comes from a descriptor or is a system table.
+///
+/// @param descriptor null for a system table; the table of an index
+/// @param index what this is if it is an index, else null
+public record RelationView(
+    long oid,
+    long schemaId,
+    String schema,
+    String name,
+    Kind kind,
+    Owner owner,
+    List<Attribute> attributes,
+    @Nullable Relation descriptor,
+    @Nullable IndexDescriptor index) {
+
+  /// `pg_class.relkind`.
+  public enum Kind {
+    TABLE("r"),
+    VIEW("v"),
+    MATERIALIZED_VIEW("m"),
+    SEQUENCE("S"),
+    COMPOSITE_TYPE("c"),
+    INDEX("i");
+
+    private final String letter;
+
+    Kind(String letter) {
+      this.letter = letter;
+    }
+
+    public String letter() {
+      return letter;
+    }
+  }
+
+  /// One column of a relation.
+  ///
+  /// @param value its default or its expression; the sequence of an identity column is none
+  /// @param sequenceId the sequence that the column owns, 0 for none
+  public record Attribute(
+      int number,
+      String name,
+      SqlType type,
+      boolean required,
+      @Nullable Definition value,
+      long sequenceId,
+      ColumnDescriptor.Filling filling) {
+    Attribute(int number, String name, SqlType type, boolean required) {
+      this(number, name, type, required, null, 0, ColumnDescriptor.Filling.DEFAULT);
+    }
+
+    public boolean isGenerated() {
+      return filling == ColumnDescriptor.Filling.GENERATED;
+    }
+
+    /// `pg_attribute.attidentity`.
+    public String identity() {
+      return switch (filling) {
+        case DEFAULT, GENERATED, VIRTUAL -> "";
+        case IDENTITY_ALWAYS -> "a";
+        case IDENTITY_BY_DEFAULT -> "d";
+      };
+    }
+  }
+
+  public boolean isSystem() {
+    return descriptor == null;
+  }
+
+  /// The user's table or view behind this, null for everything else.
+  public @Nullable TableDescriptor table() {
+    return index == null && descriptor instanceof TableDescriptor table ? table : null;
+  }
+
+  public boolean hasColumnsOfItsOwn() {
+    return kind == Kind.TABLE || kind == Kind.VIEW || kind == Kind.MATERIALIZED_VIEW;
+  }
+}

@@ -1,0 +1,16 @@
+package io.massifdb.systemcatalog.database;
+
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+
+/// An index that users see, with its table. (The index of a hidden primary key is not one.)
+public record TableIndex(TableDescriptor table, IndexDescriptor index) {
+  public boolean isPrimary() {
+    return table.primaryKey().filter(key -> key.id() == index.id()).isPresent();
+  }
+
+  /// Whether a PRIMARY KEY or UNIQUE constraint stands behind it.
+  public boolean isConstraint() {
+    return isPrimary() || index.constraint();
+  }
+}

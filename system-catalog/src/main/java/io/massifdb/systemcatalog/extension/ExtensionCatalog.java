@@ -1,0 +1,293 @@
+package io.massifdb.systemcatalog.extension;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.extension.DefinedDictionary;
+import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.inverted.OperatorClass;
+import io.massifdb.expression.inverted.OperatorClasses;
+import io.massifdb.expression.search.Configurations;
+import io.massifdb.expression.search.DictionaryTemplate;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
+import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.database.Address;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.SyntheticOids;
+import io.massifdb.systemcatalog.dependency.Referenced;
+import io.massifdb.systemcatalog.table.FixedTable;
+import io.massifdb.systemcatalog.table.ListedTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import io.massifdb.systemcatalog.table.SystemTable;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The extensions of a database as the system tables show them. One that is in use without having
+/// been created is shown in `public`, so that a dump creates it.
+public final class ExtensionCatalog {
+  public static final long OID = 3079;
+  private static final long TYPES = 1247;
+  private static final long FUNCTIONS = 1255;
+  private static final long OPERATORS = 2617;
+  private static final long OPERATOR_CLASSES = 2616;
+  private static final long OPERATOR_FAMILIES = 2753;
+  private static final long DICTIONARIES = 3600;
+  private static final long TEMPLATES = 3764;
+
+  private final Map<Extension, InstalledExtension> created = new EnumMap<>(Extension.class);
+
+  private final DatabaseView database;
+
+  public ExtensionCatalog(DatabaseView database) {
+    this.database = database;
+    names(database).installations().extensions().forEach(it -> created.put(it.extension(), it));
+  }
+
+  /// Null if the database lacks the extension. Only one that was not created needs a look at all
+  /// tables.
+  private @Nullable InstalledExtension installed(Extension extension) {
+    InstalledExtension found = created.get(extension);
+    if (found != null
+        || extension.isPermanent()
+        || !database.extensionsInUse().contains(extension)) {
+      return found;
+    }
+    long schema =
+        database.schema(SystemSchemas.PUBLIC).map(DatabaseView.SchemaView::oid).orElse(0L);
+    return new InstalledExtension(extension, schema, extension.comment(), 0);
+  }
+
+  private List<InstalledExtension> installed() {
+    return Stream.of(Extension.values()).flatMap(it -> Stream.ofNullable(installed(it))).toList();
+  }
+
+  public static CatalogExtensions names(DatabaseView database) {
+    return new CatalogExtensions(database.catalog(), database.id());
+  }
+
+  public static List<SystemTable> tables() {
+    FixedTable permanent = new FixedTable("pg_extension");
+    return List.of(
+        table(
+            "pg_extension",
+            (rows, database) -> {
+              rows.addAll(permanent.content());
+              new ExtensionCatalog(database).fillInstalled(rows);
+            }),
+        table(
+            "pg_available_extension_versions",
+            (rows, database) -> new ExtensionCatalog(database).fillVersions(rows)),
+        table(
+            "pg_available_extensions",
+            (rows, database) -> new ExtensionCatalog(database).fillAvailable(rows)));
+  }
+
+  static SystemTable table(String name, BiConsumer<RowSet, DatabaseView> filler) {
+    return new ListedTable(name) {
+      @Override
+      public void fill(RowSet rows, DatabaseView database) {
+        filler.accept(rows, database);
+      }
+    };
+  }
+
+  /// Above those of the system, or pg_dump would take the extension for granted.
+  @SuppressWarnings("EnumOrdinal")
+  public static long oid(Extension extension) {
+    return SyntheticOids.of(OID, extension.ordinal());
+  }
+
+  /// The schema of an object of this extension, or of none; 0 if the database lacks the object.
+  public long namespace(@Nullable Extension owner) {
+    if (owner == null) {
+      return SystemSchemas.PG_CATALOG_OID;
+    }
+    InstalledExtension found = installed(owner);
+    return found == null
+        ? 0
+        : found.schemaId() == 0 ? SystemSchemas.PG_CATALOG_OID : found.schemaId();
+  }
+
+  public static @Nullable Extension ownerOfType(long oid) {
+    SqlType type = SqlType.fromOid((int) oid, -1);
+    return type == null ? null : Extension.of(type);
+  }
+
+  public static @Nullable Extension owner(FunctionCatalog.Entry entry) {
+    Function function = entry.function();
+    if (function != null) {
+      return Extension.of(function);
+    }
+    // One that reads or writes values belongs where their type does.
+    Extension ofResult = ownerOfType(entry.result());
+    return ofResult != null || entry.arguments().isEmpty()
+        ? ofResult
+        : ownerOfType(entry.arguments().getFirst());
+  }
+
+  public static @Nullable Extension owner(FunctionCatalog.OperatorEntry entry) {
+    return FunctionLibrary.functions(entry.name()).stream()
+        .filter(it -> isEntryOf(it, entry))
+        .findFirst()
+        .map(Extension::of)
+        .orElse(null);
+  }
+
+  public static @Nullable Extension ownerOfFunction(long oid) {
+    return owner(requireNonNull(FunctionCatalog.function(oid)));
+  }
+
+  public static @Nullable Extension ownerOfOperator(long oid) {
+    return owner(requireNonNull(FunctionCatalog.operator(oid)));
+  }
+
+  /// Keeps the rows about built-in objects that the database has, and gives each its schema.
+  ///
+  /// @param rows with the object's oid in their first column
+  /// @param schemaColumn the position of the schema's oid
+  /// @param owners gives the extension that the object of an oid belongs to
+  public List<List<@Nullable Object>> placed(
+      List<List<@Nullable Object>> rows,
+      int schemaColumn,
+      LongFunction<@Nullable Extension> owners) {
+    List<List<@Nullable Object>> placed = new ArrayList<>();
+    for (List<@Nullable Object> row : rows) {
+      Extension owner = owners.apply((Long) requireNonNull(row.getFirst()));
+      if (owner == null) {
+        placed.add(row);
+      } else if (installed(owner) != null) {
+        placed.add(new ArrayList<>(row));
+        placed.getLast().set(schemaColumn, namespace(owner));
+      }
+    }
+    return placed;
+  }
+
+  private void fillInstalled(RowSet rows) {
+    for (InstalledExtension each : installed()) {
+      Extension extension = each.extension();
+      rows.add()
+          .set("oid", oid(extension))
+          .set("extname", extension.sqlName())
+          .set("extowner", database.roleOid(each.owner(database.catalog(), database.id())))
+          .set("extnamespace", namespace(extension))
+          .set("extrelocatable", true)
+          .set("extversion", extension.version());
+    }
+  }
+
+  private void fillVersions(RowSet rows) {
+    for (Extension extension : Extension.values()) {
+      rows.add()
+          .set("name", extension.sqlName())
+          .set("version", extension.version())
+          .set("installed", extension.isPermanent() || installed(extension) != null)
+          .set("superuser", true)
+          .set("trusted", true)
+          .set("relocatable", !extension.isPermanent())
+          .set("comment", extension.comment());
+    }
+  }
+
+  private void fillAvailable(RowSet rows) {
+    for (Extension extension : Extension.values()) {
+      boolean present = extension.isPermanent() || installed(extension) != null;
+      rows.add()
+          .set("name", extension.sqlName())
+          .set("default_version", extension.version())
+          .set("installed_version", present ? extension.version() : null)
+          .set("comment", extension.comment());
+    }
+  }
+
+  /// The rows of `pg_depend` that keep pg_dump from dumping the members one by one.
+  public void addMembers(RowSet rows) {
+    if (installed().isEmpty()) {
+      return;
+    }
+    for (TypeKind kind : TypeKind.values()) {
+      addMember(rows, TYPES, kind.oid(), ownerOfType(kind.oid()));
+      addMember(rows, TYPES, kind.arrayOid(), ownerOfType(kind.arrayOid()));
+    }
+    FunctionCatalog.functions().forEach(it -> addMember(rows, FUNCTIONS, it.oid(), owner(it)));
+    FunctionCatalog.operators().forEach(it -> addMember(rows, OPERATORS, it.oid(), owner(it)));
+    for (OperatorClass each : OperatorClasses.all()) {
+      Extension owner = Extension.named(each.extension());
+      addMember(rows, OPERATOR_CLASSES, AccessMethods.oid(each), owner);
+      addMember(rows, OPERATOR_FAMILIES, AccessMethods.oid(each), owner);
+    }
+    addMember(rows, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
+    addMember(rows, TEMPLATES, DictionaryTemplate.UNACCENT.oid(), Extension.UNACCENT);
+  }
+
+  private void addMember(RowSet rows, long catalog, long object, @Nullable Extension owner) {
+    if (owner != null && installed(owner) != null) {
+      rows.add()
+          .set("classid", catalog)
+          .set("objid", object)
+          .set("refclassid", OID)
+          .set("refobjid", oid(owner))
+          .set("deptype", "e");
+    }
+  }
+
+  /// Where the system tables list a member of an extension, or else the extension itself.
+  public static Address address(Referenced member) {
+    Address whole = new Address(OID, oid(requireNonNull(member.extension())));
+    return switch (member) {
+      case Referenced.OfType it -> new Address(TYPES, it.type().oid());
+      case Referenced.OfOperatorClass it ->
+          new Address(OPERATOR_CLASSES, AccessMethods.oid(it.operatorClass()));
+      case Referenced.OfSearchObject it -> new Address(DICTIONARIES, it.oid());
+      case Referenced.OfFunction(Function function) when function.isOperator() ->
+          FunctionCatalog.operators().stream()
+              .filter(it -> isEntryOf(function, it))
+              .findFirst()
+              .map(it -> new Address(OPERATORS, it.oid()))
+              .orElse(whole);
+      case Referenced.OfFunction(Function function) ->
+          FunctionCatalog.functions().stream()
+              .filter(it -> it.name().equals(function.name()) && function.equals(it.function()))
+              .findFirst()
+              .map(it -> new Address(FUNCTIONS, it.oid()))
+              .orElse(whole);
+      default -> whole;
+    };
+  }
+
+  private static boolean isEntryOf(Function operator, FunctionCatalog.OperatorEntry entry) {
+    return operator.name().equals(entry.name())
+        && operator.arguments().getLast().oid() == entry.right()
+        && (entry.left() == 0 || operator.arguments().getFirst().oid() == entry.left());
+  }
+
+  /// The oid of the system table that lists it.
+  public static long catalogOf(SearchObject object) {
+    return object instanceof DefinedDictionary ? DICTIONARIES : SearchCatalog.CONFIGURATIONS;
+  }
+
+  /// Whether the search path has the objects of this extension, or of none.
+  public static boolean isVisible(@Nullable Extension owner, DatabaseView database) {
+    return owner == null || names(database).qualifier(owner, database.searchPath()).isEmpty();
+  }
+
+  /// The name of an extension's type, with the schema unless the search path has it.
+  public static String typeName(SqlType type, DatabaseView database) {
+    Extension owner = Extension.of(type);
+    return (owner == null ? "" : names(database).qualifier(owner, database.searchPath()))
+        + type.displayName();
+  }
+}

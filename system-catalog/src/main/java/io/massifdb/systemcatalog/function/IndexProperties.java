@@ -1,0 +1,53 @@
+package io.massifdb.systemcatalog.function;
+
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
+import org.jspecify.annotations.Nullable;
+
+/// What `pg_index_has_property` and its kin say; null for a property that there is not.
+
+final class IndexProperties {
+  private IndexProperties() {}
+
+  static @Nullable Boolean ofMethod(long method, String property) {
+    String name = AccessMethods.name(method);
+    if (name == null) {
+      return null;
+    }
+    return switch (property) {
+      case "can_order", "can_unique" -> name.equals("btree");
+      case "can_multi_col" -> !name.equals("spgist");
+      case "can_include", "can_exclude" -> !name.equals("gin") && !name.equals("brin");
+      default -> null;
+    };
+  }
+
+  static @Nullable Boolean ofIndex(IndexDescriptor index, String property) {
+    return switch (property) {
+      case "index_scan", "backward_scan" -> index.method() == null;
+      case "bitmap_scan" -> index.method() != null;
+      case "clusterable" -> false;
+      default -> null;
+    };
+  }
+
+  /// @param number from 1
+  static @Nullable Boolean ofColumn(IndexDescriptor index, long number, String property) {
+    if (number < 1 || number > index.columns().size()) {
+      return null;
+    }
+    IndexColumn column = index.columns().get((int) number - 1);
+    Boolean ifOrdered =
+        switch (property) {
+          case "asc" -> !column.descending();
+          case "desc" -> column.descending();
+          case "nulls_first" -> column.nullsFirst();
+          case "nulls_last" -> !column.nullsFirst();
+          case "orderable", "returnable", "search_array", "search_nulls" -> true;
+          case "distance_orderable" -> false;
+          default -> null;
+        };
+    return ifOrdered == null ? null : ifOrdered && index.method() == null;
+  }
+}

@@ -1,0 +1,163 @@
+package io.massifdb.systemcatalog.function;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.algebra.SystemColumn;
+import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.table.SystemTable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_describe_object`: an object in words, read from the system table that lists it. Confined to
+/// one statement.
+final class ObjectDescriptions {
+  private final DatabaseView database;
+  private final RegisteredNames names;
+
+  /// By catalog and oid, since a statement usually describes many objects.
+  private final Map<String, Map<Object, Row>> catalogs = new HashMap<>();
+
+  private record Row(List<String> columns, List<@Nullable Object> values) {
+    String text(String column) {
+      return String.valueOf(values.get(columns.indexOf(column)));
+    }
+
+    long number(String column) {
+      return ((Number) requireNonNull(values.get(columns.indexOf(column)))).longValue();
+    }
+  }
+
+  ObjectDescriptions(DatabaseView database, RegisteredNames names) {
+    this.database = database;
+    this.names = names;
+  }
+
+  /// Null if there is no such object.
+  ///
+  /// @param column the number of a relation's column, or 0
+  @Nullable String of(long catalogOid, long oid, long column) {
+    String catalog =
+        database
+            .relation(catalogOid)
+            .filter(RelationView::isSystem)
+            .map(RelationView::name)
+            .orElse("");
+    if (catalog.equals("pg_class")) {
+      return relation(oid, column);
+    }
+    Row row = row(catalog, oid);
+    if (row == null) {
+      return null;
+    }
+    return switch (catalog) {
+      case "pg_type" -> "type " + named(TypeKind.REGTYPE, oid, row.text("typname"));
+      case "pg_proc" -> "function " + named(TypeKind.REGPROCEDURE, oid, row.text("proname"));
+      case "pg_operator" -> operator(row);
+      case "pg_cast" -> "cast from " + type(row, "castsource") + " to " + type(row, "casttarget");
+      case "pg_collation" -> "collation " + Quoting.identifier(row.text("collname"));
+      case "pg_opclass" -> "operator class " + ofMethod(row, "opc");
+      case "pg_opfamily" -> "operator family " + ofMethod(row, "opf");
+      case "pg_ts_config" -> "text search configuration " + names.display(TypeKind.REGCONFIG, oid);
+      case "pg_ts_dict" -> "text search dictionary " + names.display(TypeKind.REGDICTIONARY, oid);
+      case "pg_ts_parser" -> "text search parser " + Quoting.identifier(row.text("prsname"));
+      case "pg_ts_template" -> "text search template " + Quoting.identifier(row.text("tmplname"));
+      case "pg_attrdef" ->
+          "default value for " + relation(row.number("adrelid"), row.number("adnum"));
+      case "pg_constraint" -> "constraint " + part(row, "conname", "conrelid");
+      case "pg_rewrite" -> "rule " + part(row, "rulename", "ev_class");
+      case "pg_trigger" -> "trigger " + part(row, "tgname", "tgrelid");
+      case "pg_policy" -> "policy " + part(row, "polname", "polrelid");
+      case "pg_namespace" -> "schema " + row.text("nspname");
+      case "pg_extension" -> "extension " + row.text("extname");
+      case "pg_language" -> "language " + row.text("lanname");
+      case "pg_am" -> "access method " + row.text("amname");
+      case "pg_authid" -> "role " + row.text("rolname");
+      case "pg_database" -> "database " + row.text("datname");
+      case "pg_tablespace" -> "tablespace " + row.text("spcname");
+      case "pg_publication" -> "publication " + row.text("pubname");
+      default ->
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED, "objects of " + catalog + " cannot be described");
+    };
+  }
+
+  private @Nullable Row row(String catalog, long oid) {
+    return catalogs.computeIfAbsent(catalog, this::rows).get(oid);
+  }
+
+  private Map<Object, Row> rows(String catalog) {
+    // Everybody may read the names of roles.
+    String source = catalog.equals("pg_authid") ? "pg_roles" : catalog;
+    SystemTable table = SystemTables.standard().findInPgCatalog(source).orElse(null);
+    List<String> columns =
+        table == null ? List.of() : Each.map(table.columns(), SystemColumn::name);
+    Map<Object, Row> rows = new HashMap<>();
+    if (table != null && columns.contains("oid")) {
+      for (List<@Nullable Object> values : table.rows(database.context())) {
+        Row row = new Row(columns, values);
+        rows.put(row.number("oid"), row);
+      }
+    }
+    return rows;
+  }
+
+  private @Nullable String relation(long oid, long column) {
+    RelationView relation = database.relation(oid).orElse(null);
+    if (relation == null) {
+      return null;
+    }
+    String noun =
+        switch (relation.kind().letter()) {
+          case "i", "I" -> "index ";
+          case "S" -> "sequence ";
+          case "v" -> "view ";
+          case "m" -> "materialized view ";
+          case "c" -> "composite type ";
+          default -> "table ";
+        };
+    String whole = noun + names.display(TypeKind.REGCLASS, oid);
+    return column == 0
+        ? whole
+        : relation.attributes().stream()
+            .filter(it -> it.number() == column)
+            .map(it -> "column " + it.name() + " of " + whole)
+            .findFirst()
+            .orElse(null);
+  }
+
+  /// A domain's constraint has no relation.
+  private String part(Row row, String name, String relation) {
+    String owner = relation(row.number(relation), 0);
+    return row.text(name) + (owner == null ? "" : " on " + owner);
+  }
+
+  private String operator(Row row) {
+    String left = row.number("oprleft") == 0 ? "NONE" : type(row, "oprleft");
+    return "operator " + row.text("oprname") + "(" + left + "," + type(row, "oprright") + ")";
+  }
+
+  private String ofMethod(Row row, String prefix) {
+    return Quoting.identifier(row.text(prefix + "name"))
+        + " for access method "
+        + AccessMethods.name(row.number(prefix + "method"));
+  }
+
+  private String type(Row row, String column) {
+    return named(TypeKind.REGTYPE, row.number(column), row.text(column));
+  }
+
+  private String named(TypeKind kind, long oid, String fallback) {
+    return Objects.requireNonNullElse(names.display(kind, oid), fallback);
+  }
+}

@@ -1,0 +1,366 @@
+package io.massifdb.systemcatalog.function;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.SearchOrder;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.definition.ObjectDefinitions;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
+import io.massifdb.systemcatalog.extension.SearchCatalog;
+import io.massifdb.systemcatalog.pgcatalog.PgCollation;
+import io.massifdb.systemcatalog.routine.RoutineRows;
+import io.massifdb.systemcatalog.routine.RoutineTexts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Names and oids of the `reg*` types, by the search path of the session.
+final class RegisteredNames {
+  private static final Pattern TYPE_NAME =
+      Pattern.compile(
+          "(?<name>.*?)\\s*(\\([0-9, ]*\\))?(?<rest>[^()\\[]*)(?<array>(\\s*\\[[0-9]*\\])*)");
+
+  private final DatabaseView database;
+  private final ObjectDefinitions definitions;
+  private final Consumer<SchemaDescriptor> usageCheck;
+
+  RegisteredNames(DatabaseView database) {
+    this(database, schema -> database.order().requireUsage(schema, database.context().rights()));
+  }
+
+  RegisteredNames(DatabaseView database, Consumer<SchemaDescriptor> usageCheck) {
+    this.usageCheck = usageCheck;
+    this.database = database;
+    this.definitions = new ObjectDefinitions(database);
+  }
+
+  @Nullable Long lookUp(TypeKind kind, String name) {
+    return switch (kind) {
+      case REGCLASS -> relation(parts(name));
+      case REGTYPE -> type(name);
+      case REGNAMESPACE -> {
+        List<String> parts = parts(name);
+        yield parts.size() == 1
+            ? database.schema(parts.getFirst()).map(DatabaseView.SchemaView::oid).orElse(null)
+            : null;
+      }
+      case REGROLE -> {
+        List<String> parts = parts(name);
+        yield parts.size() == 1
+            ? database.catalog().role(parts.getFirst()).map(RoleDescriptor::id).orElse(null)
+            : null;
+      }
+      case REGCONFIG, REGDICTIONARY -> SearchCatalog.lookUp(kind, usable(parts(name)), database);
+      case REGPROC -> function(name);
+      case REGPROCEDURE -> procedure(name);
+      case REGOPER -> operator(name, null);
+      case REGOPERATOR -> {
+        List<@Nullable Long> operands = arguments(name);
+        yield operator(name.substring(0, name.indexOf('(')), operands);
+      }
+      case REGCOLLATION -> collation(usable(parts(name)));
+      default -> throw new AssertionError(kind + " has no names");
+    };
+  }
+
+  @Nullable String display(TypeKind kind, long oid) {
+    return switch (kind) {
+      case REGCLASS ->
+          database
+              .relation(oid)
+              .map(relation -> definitions.visibleName(relation.schema(), relation.name()))
+              .orElse(null);
+      case REGTYPE -> typeName(oid);
+      case REGNAMESPACE ->
+          database.schema(oid).map(schema -> Quoting.identifier(schema.name())).orElse(null);
+      case REGROLE ->
+          database.catalog().role(oid).map(role -> Quoting.identifier(role.name())).orElse(null);
+      case REGCONFIG, REGDICTIONARY -> SearchCatalog.display(kind, oid, database);
+      case REGPROC ->
+          Optional.ofNullable(routine(oid))
+              .map(RoutineTexts::name)
+              .orElseGet(() -> functionName(oid));
+      case REGPROCEDURE ->
+          Optional.ofNullable(routine(oid))
+              .map(RoutineTexts::signature)
+              .orElseGet(() -> procedureName(oid));
+      case REGOPER, REGOPERATOR ->
+          FunctionCatalog.operators().stream()
+              .filter(operator -> operator.oid() == oid)
+              .map(operator -> operatorName(operator, kind == TypeKind.REGOPERATOR))
+              .findFirst()
+              .orElse(null);
+      case REGCOLLATION ->
+          PgCollation.names(database).stream()
+              .filter(it -> it.oid() == oid)
+              .map(it -> Quoting.identifier(it.name()))
+              .findFirst()
+              .orElse(null);
+      default -> throw new AssertionError(kind + " has no names");
+    };
+  }
+
+  /// The name; 42501 unless the role may use the schema that qualifies it.
+  private List<String> usable(List<String> name) {
+    database.order().qualifier(name).ifPresent(usageCheck);
+    return name;
+  }
+
+  private static List<String> parts(String name) {
+    try {
+      return Quoting.parseIdentifier(name);
+    } catch (SqlException _) {
+      throw new SqlException(SqlState.INVALID_NAME, "invalid name syntax");
+    }
+  }
+
+  /// The oid of a relation, with or without schema; null if there is none.
+  @Nullable Long relation(List<String> name) {
+    List<String> parts =
+        CatalogNames.withoutDatabase(usable(name), database.catalog(), database.id());
+    return (parts.size() == 1
+            ? database.visible(parts.getFirst())
+            : database.relation(
+                CatalogNames.schema(parts.get(0), database.searchPath()), parts.get(1)))
+        .map(RelationView::oid)
+        .orElse(null);
+  }
+
+  /// The oid of a relation; 42P01 if there is none.
+  long existingRelation(String name) {
+    Long oid = relation(parts(name));
+    if (oid == null) {
+      throw new SqlException(SqlState.UNDEFINED_TABLE, "relation \"" + name + "\" does not exist");
+    }
+    return oid;
+  }
+
+  private @Nullable SqlType userType(String name) {
+    try {
+      return CatalogTypes.resolve(SqlType.named(parts(name)), database.order(), usageCheck);
+    } catch (SqlException e) {
+      if (e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  private @Nullable Long type(String text) {
+    Matcher matcher = TYPE_NAME.matcher(text.strip());
+    if (!matcher.matches()) {
+      return null;
+    }
+    String name = matcher.group("name") + matcher.group("rest");
+    SqlType type = SqlType.fromName(name.strip());
+    if (type != null && type.kind().feature() != FormatFeature.BASE) {
+      // A user's type may have the name, and an extension's may be missing.
+      SqlType own = userType(name.strip());
+      if (own != null || Extension.of(type) != null) {
+        return own == null ? null : oid(own, matcher);
+      }
+    }
+    if (type == null && (name.contains(".") || name.contains("\""))) {
+      type = qualifiedType(name);
+    }
+    if (type == null) {
+      type = userType(name.strip());
+    }
+    return type == null ? null : oid(type, matcher);
+  }
+
+  private static @Nullable Long oid(SqlType type, Matcher written) {
+    if (written.group("array").isBlank()) {
+      return (long) type.catalogOid();
+    }
+    DomainType domain = type.domain();
+    long array = domain == null ? type.arrayOid() : domain.arrayOid();
+    return array == 0 ? null : (Long) array;
+  }
+
+  private static @Nullable SqlType qualifiedType(String name) {
+    List<String> parts = parts(name);
+    if (parts.size() > 2
+        || (parts.size() == 2 && !parts.getFirst().equals(SystemSchemas.PG_CATALOG))) {
+      return null;
+    }
+    TypeCatalog.PgType found = TypeCatalog.byName(parts.getLast());
+    return found == null ? null : SqlType.fromOid((int) found.oid(), -1);
+  }
+
+  private @Nullable String typeName(long oid) {
+    SqlType type = SqlType.fromOid((int) oid, -1);
+    if (type == null) {
+      type = CatalogTypes.byOid((int) oid, database.catalog(), database.id());
+    }
+    return type == null ? null : definitions.typeName(type);
+  }
+
+  /// Null unless the oid is that of a user's routine.
+  @Nullable RoutineTexts routine(long oid) {
+    return RoutineRows.of(oid, database)
+        .map(it -> new RoutineTexts(it, database, definitions::typeName))
+        .orElse(null);
+  }
+
+  /// The routines of that name, without those that another function hides.
+  private Stream<RoutineDescriptor> routines(List<String> name) {
+    return CatalogRoutines.visible(
+            usable(name), database.catalog(), database.id(), database.searchPath())
+        .stream()
+        .filter(it ->
+            name.size() > 1
+                || CatalogRoutines.isVisible(it, database.catalog(), database.searchPath()));
+  }
+
+  /// The built-in functions of that name, without those that a routine hides.
+  Stream<FunctionCatalog.Entry> builtIn(List<String> name) {
+    String schema = name.size() == 1 ? null : name.get(name.size() - 2);
+    return FunctionCatalog.named(name.getLast()).stream()
+        .filter(it ->
+            isSystem(name)
+                || Stream.ofNullable(ExtensionCatalog.owner(it))
+                    .anyMatch(owner -> ExtensionCatalog.names(database).provides(owner, schema)))
+        .filter(it -> routines(name).noneMatch(own -> inputOids(own).equals(it.arguments())));
+  }
+
+  private static List<Long> inputOids(RoutineDescriptor routine) {
+    return Each.map(routine.inputTypes(), type -> (long) type.catalogOid());
+  }
+
+  private @Nullable Long function(String name) {
+    List<String> parts = parts(name);
+    List<Long> oids =
+        Stream.concat(
+                builtIn(parts).map(FunctionCatalog.Entry::oid),
+                routines(parts).map(RoutineDescriptor::id))
+            .distinct()
+            .toList();
+    if (oids.size() > 1) {
+      throw new SqlException(
+          SqlState.AMBIGUOUS_FUNCTION, "more than one function named \"" + name + "\"");
+    }
+    return oids.isEmpty() ? null : oids.getFirst();
+  }
+
+  private @Nullable Long procedure(String signature) {
+    List<@Nullable Long> arguments = arguments(signature);
+    List<String> name = parts(signature.substring(0, signature.indexOf('(')));
+    return builtIn(name)
+        .filter(entry -> entry.arguments().equals(arguments))
+        .map(FunctionCatalog.Entry::oid)
+        .findFirst()
+        .or(() ->
+            routines(name)
+                .filter(it -> inputOids(it).equals(arguments))
+                .map(RoutineDescriptor::id)
+                .findFirst())
+        .orElse(null);
+  }
+
+  private static boolean isSystem(List<String> name) {
+    return name.size() == 1 || name.getFirst().equals(SystemSchemas.PG_CATALOG);
+  }
+
+  /// @param operands null for any
+  private static @Nullable Long operator(String name, @Nullable List<@Nullable Long> operands) {
+    String symbol = name.strip().replace(SystemSchemas.PG_CATALOG + ".", "");
+    List<Long> oids =
+        FunctionCatalog.operators().stream()
+            .filter(it -> it.name().equals(symbol))
+            .filter(it -> operands == null || operands.equals(List.of(it.left(), it.right())))
+            .map(FunctionCatalog.OperatorEntry::oid)
+            .toList();
+    if (oids.size() > 1) {
+      throw new SqlException(SqlState.AMBIGUOUS_FUNCTION, "more than one operator named " + name);
+    }
+    return oids.isEmpty() ? null : oids.getFirst();
+  }
+
+  private String operatorName(FunctionCatalog.OperatorEntry operator, boolean withOperands) {
+    if (withOperands) {
+      String left = operator.left() == 0 ? "NONE" : typeName(operator.left());
+      return operator.name() + "(" + left + "," + typeName(operator.right()) + ")";
+    }
+    long namesakes =
+        FunctionCatalog.operators().stream()
+            .filter(it -> it.name().equals(operator.name()))
+            .count();
+    return (namesakes > 1 ? SystemSchemas.PG_CATALOG + "." : "") + operator.name();
+  }
+
+  @Nullable Long collation(List<String> name) {
+    List<PgCollation.Named> namesakes =
+        Each.filter(PgCollation.names(database), it -> it.name().equals(name.getLast()));
+    return SearchOrder.first(
+            database.order().schemasWithoutTemporary(name),
+            schema ->
+                namesakes.stream()
+                    .filter(it -> database.schemaName(it.schema()).equals(schema))
+                    .findFirst())
+        .or(() -> namesakes.stream().filter(_ -> name.size() == 1).findFirst())
+        .map(PgCollation.Named::oid)
+        .orElse(null);
+  }
+
+  /// The types between the parentheses of a signature; 0 for NONE.
+  private List<@Nullable Long> arguments(String signature) {
+    int open = signature.indexOf('(');
+    int close = signature.lastIndexOf(')');
+    if (open < 0) {
+      throw new SqlException(SqlState.INVALID_TEXT_REPRESENTATION, "expected a left parenthesis");
+    }
+    if (close < open) {
+      throw new SqlException(SqlState.INVALID_TEXT_REPRESENTATION, "expected a right parenthesis");
+    }
+    String list = signature.substring(open + 1, close);
+    List<@Nullable Long> types = new ArrayList<>();
+    for (String part : list.isBlank() ? new String[0] : list.split(",", -1)) {
+      types.add(part.strip().equalsIgnoreCase("none") ? (Long) 0L : type(part));
+    }
+    return types;
+  }
+
+  private static @Nullable String functionName(long oid) {
+    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+    if (entry == null) {
+      return null;
+    }
+    String name = Quoting.identifier(entry.name());
+    return FunctionCatalog.isOverloaded(entry.name())
+        ? SystemSchemas.PG_CATALOG + "." + name
+        : name;
+  }
+
+  private static @Nullable String procedureName(long oid) {
+    FunctionCatalog.Entry entry = FunctionCatalog.function(oid);
+    return entry == null
+        ? null
+        : Quoting.identifier(entry.name())
+            + "("
+            + FunctionTexts.types(entry).replace(", ", ",")
+            + ")";
+  }
+}

@@ -1,0 +1,82 @@
+package io.massifdb.systemcatalog.informationschema;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.catalog.routine.RoutineBody;
+import io.massifdb.catalog.routine.RoutineOptions;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.routine.RoutineRows;
+import io.massifdb.systemcatalog.table.ListedTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import java.util.Locale;
+
+/// `information_schema.routines`: those of users that the role may call.
+public final class InformationRoutines extends ListedTable {
+  public InformationRoutines() {
+    super(SystemSchemas.INFORMATION_SCHEMA, "routines");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    Rights rights = database.context().rights();
+    for (RoutineDescriptor routine :
+        Each.filter(RoutineRows.all(database), it -> rights.may("execute", it))) {
+      RoutineBody body = routine.body();
+      RoutineOptions options = routine.options();
+      RowSet.Row row =
+          specific(rows, routine, database)
+              .set("routine_catalog", database.name())
+              .set("routine_schema", database.schemaName(routine.schemaId()))
+              .set("routine_name", routine.name())
+              .set("routine_type", body.aggregate() == null ? routine.kind().name() : null)
+              .set("routine_body", body.language().equals(RoutineBody.SQL) ? "SQL" : "EXTERNAL")
+              .set(
+                  "routine_definition",
+                  !rights.owns(routine.owner()) ? null : body.isStandard() ? "" : body.source())
+              .set("external_language", body.language().toUpperCase(Locale.ROOT))
+              .set("parameter_style", "GENERAL")
+              .set(
+                  "is_deterministic",
+                  options.volatility() == RoutineOptions.Volatility.IMMUTABLE ? "YES" : "NO")
+              .set("sql_data_access", "MODIFIES")
+              .set("schema_level_routine", "YES")
+              .set("max_dynamic_result_sets", 0)
+              .set("security_type", options.securityDefiner() ? "DEFINER" : "INVOKER")
+              .set("as_locator", "NO")
+              .set("is_udt_dependent", "NO");
+      if (routine.kind() != RoutineDescriptor.Kind.PROCEDURE) {
+        type(row, "type_udt_", routine.result(), database);
+        row.set("dtd_identifier", "0").set("is_null_call", options.strict() ? "YES" : "NO");
+      }
+    }
+  }
+
+  /// Starts a row with the columns that identify the routine.
+  static RowSet.Row specific(RowSet rows, RoutineDescriptor routine, DatabaseView database) {
+    return rows.add()
+        .set("specific_catalog", database.name())
+        .set("specific_schema", database.schemaName(routine.schemaId()))
+        .set("specific_name", routine.name() + "_" + routine.id());
+  }
+
+  static void type(RowSet.Row row, String prefix, SqlType type, DatabaseView database) {
+    boolean array = type.isArray() && type.domain() == null;
+    TypeDescriptor defined =
+        database.type((array ? type.elementWithDomain() : type).catalogOid()).orElse(null);
+    row.set("data_type", array ? "ARRAY" : defined != null ? "USER-DEFINED" : type.kind().sqlName())
+        .set(prefix + "catalog", database.name())
+        .set(
+            prefix + "schema",
+            defined == null ? SystemSchemas.PG_CATALOG : database.schemaName(defined.schemaId()))
+        .set(
+            prefix + "name",
+            (array ? "_" : "")
+                + (defined != null
+                    ? defined.name()
+                    : (array ? type.elementType() : type).kind().catalogName()));
+  }
+}

@@ -1,0 +1,105 @@
+package io.massifdb.systemcatalog.partition;
+
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.PartitionBound;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionConstraint;
+import io.massifdb.catalog.partition.PartitionScheme;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.deparse.Style;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Keys, bounds and constraints of partitions as SQL text.
+public final class PartitionTexts {
+  private static final String BOUND = "{PARTITIONBOUNDSPEC :relid ";
+
+  private PartitionTexts() {}
+
+  /// `pg_class.relpartbound`.
+  static String boundTree(long tableId) {
+    return BOUND + tableId + "}";
+  }
+
+  public static boolean isBound(String tree) {
+    return tree.startsWith(BOUND);
+  }
+
+  /// `pg_get_expr` of a bound.
+  public static @Nullable String bound(String tree, DatabaseView database) {
+    long id = Long.parseLong(tree.substring(BOUND.length(), tree.length() - 1));
+    TableDescriptor parent =
+        database.table(id).map(it -> PartitionTree.bounding(database.catalog(), it)).orElse(null);
+    if (parent == null) {
+      return null;
+    }
+    List<SqlType> types = PartitionScheme.of(parent).types();
+    return switch (parent.partitioning().boundOf(id)) {
+      case PartitionBound.Default _ -> "DEFAULT";
+      case PartitionBound.In in ->
+          "FOR VALUES IN " + values(in.values(), _ -> types.getFirst(), database);
+      case PartitionBound.Range range ->
+          "FOR VALUES FROM "
+              + values(range.from(), types::get, database)
+              + " TO "
+              + values(range.to(), types::get, database);
+      case PartitionBound.Hash hash ->
+          "FOR VALUES WITH (modulus %d, remainder %d)".formatted(hash.modulus(), hash.remainder());
+    };
+  }
+
+  private static String values(
+      List<PartitionBound.Value> values, IntFunction<SqlType> types, DatabaseView database) {
+    return IntStream.range(0, values.size())
+        .mapToObj(i -> value(values.get(i), types.apply(i), database))
+        .collect(Collectors.joining(", ", "(", ")"));
+  }
+
+  /// Without quotes only where the bare constant would be read as a value of the type.
+  private static String value(PartitionBound.Value value, SqlType type, DatabaseView database) {
+    Object datum = value.datum(type);
+    if (datum == null) {
+      return value.limit() == PartitionBound.Limit.VALUE ? "NULL" : value.limit().name();
+    }
+    if (datum instanceof Boolean truth) {
+      return truth.toString();
+    }
+    String text = database.deparser().shown(datum, type);
+    boolean bare =
+        (type.kind() == TypeKind.INT4 && !text.startsWith("-"))
+            || (type.kind() == TypeKind.NUMERIC && text.matches("\\d+\\.\\d+"));
+    return bare ? text : Quoting.literal(text);
+  }
+
+  /// `pg_get_partkeydef`.
+  public static @Nullable String key(long oid, DatabaseView database) {
+    TableDescriptor table = database.table(oid).filter(TableDescriptor::isPartitioned).orElse(null);
+    if (table == null) {
+      return null;
+    }
+    return table.partitioning().keyColumnIds().stream()
+        .map(id ->
+            table.column(id).hidden()
+                ? database.deparser().indexKey(Definition.of(table, id), Style.PLAIN)
+                : Quoting.identifier(table.column(id).name()))
+        .collect(Collectors.joining(", ", table.partitioning().strategy() + " (", ")"));
+  }
+
+  /// `pg_get_partition_constraintdef`.
+  public static @Nullable String constraint(long oid, DatabaseView database) {
+    TableDescriptor table = database.table(oid).orElse(null);
+    String text = table == null ? null : PartitionConstraint.of(database.catalog(), table);
+    return table == null || text == null
+        ? null
+        : database
+            .deparser()
+            .shown(new Definition(table, Definition.Kind.CHECK, 0, text), Style.PLAIN);
+  }
+}

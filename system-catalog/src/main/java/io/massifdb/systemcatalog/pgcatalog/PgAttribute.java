@@ -1,0 +1,126 @@
+package io.massifdb.systemcatalog.pgcatalog;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
+import io.massifdb.systemcatalog.database.AclItems;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.database.RelationView.Attribute;
+import io.massifdb.systemcatalog.partition.PartitionCatalog;
+import io.massifdb.systemcatalog.table.CatalogTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import io.massifdb.systemcatalog.table.SystemKey;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_attribute`: the columns of every relation.
+public final class PgAttribute extends CatalogTable {
+  public PgAttribute() {
+    super("pg_attribute", 6, SystemKey.parent("attrelid"));
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (RelationView relation : rows.wantedRelations(database)) {
+      int next = 1;
+      for (Attribute attribute : relation.attributes()) {
+        for (; next < attribute.number(); next++) {
+          addDropped(rows, relation, next);
+        }
+        add(rows, relation, attribute, database);
+        next = attribute.number() + 1;
+      }
+    }
+  }
+
+  /// The highest number of a column, dropped ones included.
+  static int count(RelationView relation) {
+    return relation.attributes().stream().mapToInt(Attribute::number).max().orElse(0);
+  }
+
+  /// The numbers of a table have no gaps, which pg_dump insists on.
+  private static void addDropped(RowSet rows, RelationView relation, int number) {
+    rows.add()
+        .set("attrelid", relation.oid())
+        .set("attname", "........pg.dropped." + number + "........")
+        .set("atttypid", 0)
+        .set("attstattarget", 0)
+        .set("attlen", 0)
+        .set("attnum", number)
+        .set("attndims", 0)
+        .set("attcacheoff", -1)
+        .set("atttypmod", -1)
+        .set("attbyval", false)
+        .set("attalign", "c")
+        .set("attstorage", "p")
+        .set("attnotnull", false)
+        .set("atthasdef", false)
+        .set("attidentity", "")
+        .set("attgenerated", "")
+        .set("attisdropped", true)
+        .set("attislocal", true)
+        .set("attcollation", 0);
+  }
+
+  private static void add(
+      RowSet rows, RelationView relation, Attribute attribute, DatabaseView database) {
+    TypeCatalog.PgType type = TypeCatalog.of(attribute.type());
+    boolean inherited = relation.index() == null && PartitionCatalog.parent(relation) != 0;
+    rows.add()
+        .set("attrelid", relation.oid())
+        .set("attname", attribute.name())
+        .set("atttypid", type.oid())
+        .set("attstattarget", -1)
+        .set("attlen", type.length())
+        .set("attnum", attribute.number())
+        .set("attndims", type.isArray() && relation.index() == null ? 1 : 0)
+        .set("attcacheoff", -1)
+        .set("atttypmod", attribute.type().typmod())
+        .set("attbyval", type.byValue())
+        .set("attalign", type.alignment())
+        .set("attstorage", type.storage())
+        .set("attnotnull", attribute.required())
+        .set("atthasdef", attribute.value() != null)
+        .set("attidentity", attribute.identity())
+        .set("attgenerated", attribute.isGenerated() ? "s" : "")
+        .set("attislocal", !inherited)
+        .set("attinhcount", inherited ? 1 : 0)
+        .set(
+            "attcollation",
+            database
+                .collations()
+                .oid(attribute.type(), relation.schemaId(), collation(relation, attribute, type)))
+        .set("attacl", acl(relation, attribute, database));
+  }
+
+  private static @Nullable ArrayValue acl(
+      RelationView relation, Attribute attribute, DatabaseView database) {
+    TableDescriptor table = relation.table();
+    return table == null
+        ? null
+        : AclItems.ofColumn(
+            table.owner(),
+            table.properties().privileges(),
+            table.column(attribute.name()).map(ColumnDescriptor::id).orElse(0),
+            database);
+  }
+
+  /// The catalog's own text columns compare by bytes, and the stored columns of an index do not
+  /// compare at all.
+  private static long collation(
+      RelationView relation, Attribute attribute, TypeCatalog.PgType type) {
+    boolean stored =
+        relation.index() != null && attribute.number() > relation.index().columns().size();
+    if (stored || type.collation() == 0) {
+      return 0;
+    }
+    TableDescriptor table = relation.table();
+    String declared =
+        table == null
+            ? ""
+            : table.column(attribute.name()).map(ColumnDescriptor::codePointCollation).orElse("");
+    return BuiltInCollations.codePointOid(declared, type.collation());
+  }
+}

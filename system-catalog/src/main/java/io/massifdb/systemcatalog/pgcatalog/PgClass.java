@@ -1,0 +1,183 @@
+package io.massifdb.systemcatalog.pgcatalog;
+
+import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
+import io.massifdb.systemcatalog.database.AclItems;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.database.RelationView.Kind;
+import io.massifdb.systemcatalog.partition.PartitionCatalog;
+import io.massifdb.systemcatalog.table.CatalogTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import io.massifdb.systemcatalog.table.SystemKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_class`: every relation.
+public final class PgClass extends CatalogTable {
+  public static final long OID = 1259;
+  private static final long HEAP = 2;
+  private static final long BTREE = 403;
+  private static final int PAGE_BYTES = 8192;
+
+  /// What PostgreSQL's planner assumes for a value of variable length.
+  private static final int VARIABLE_BYTES = 32;
+
+  public PgClass() {
+    super(
+        "pg_class",
+        2,
+        SystemKey.oid("oid"),
+        SystemKey.name("relname"),
+        SystemKey.schema("relnamespace"));
+  }
+
+  private static boolean hasRowType(RelationView relation) {
+    return relation.kind() == Kind.COMPOSITE_TYPE
+        || (relation.table() != null && relation.kind() != Kind.INDEX);
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (RelationView relation : rows.wantedRelations(database)) {
+      IndexDescriptor index = relation.index();
+      RowSet.Row row =
+          rows.add()
+              .set("oid", relation.oid())
+              .set("relname", relation.name())
+              .set("reltype", hasRowType(relation) ? relation.oid() : 0)
+              .set("relnamespace", relation.schemaId())
+              .set("relowner", database.roleOid(relation.owner()))
+              .set(
+                  "relam", index == null ? accessMethod(relation.kind()) : AccessMethods.oid(index))
+              .set("relfilenode", relation.kind() == Kind.VIEW ? 0 : relation.oid())
+              .setOnRead("reltuples", session -> rowCount(relation, session))
+              .setOnRead("relpages", session -> pageCount(relation, rowCount(relation, session)))
+              .set("relpersistence", CatalogNames.isTemporary(relation.schema()) ? "t" : "p")
+              .set("relkind", relation.kind().letter())
+              .set("relnatts", PgAttribute.count(relation))
+              .set("relhasrules", relation.kind() == Kind.VIEW)
+              .set("relispopulated", isPopulated(relation))
+              .set(
+                  "relreplident",
+                  relation.kind() == Kind.TABLE || relation.kind() == Kind.MATERIALIZED_VIEW
+                      ? "d"
+                      : "n");
+      row.set("relacl", acl(relation, database));
+      PartitionCatalog.describe(row, relation);
+      if (index != null) {
+        row.set("reloptions", AccessMethods.options(index));
+      }
+      TableDescriptor table = relation.table();
+      if (table != null) {
+        RowSecurity security = table.properties().security();
+        row.set("reloptions", options(table))
+            .set("relrowsecurity", security.has(RowSecurity.Option.ENABLED))
+            .set("relforcerowsecurity", security.has(RowSecurity.Option.FORCED));
+        if (!table.isView()) {
+          row.set(
+              "relreplident", String.valueOf(table.properties().replication().identity().letter()));
+        }
+        row.set("relhasindex", !DatabaseView.indexes(table).isEmpty())
+            .set("relchecks", table.checks().size())
+            .set("relhastriggers", hasTriggers(table, database));
+      }
+    }
+  }
+
+  private static @Nullable ArrayValue options(TableDescriptor table) {
+    List<String> options = new ArrayList<>();
+    if (table.isView()) {
+      table.properties().security().options().stream()
+          .sorted()
+          .forEach(it -> options.add(it.name().toLowerCase(Locale.ROOT) + "=true"));
+    }
+    TableProperties.CheckOption check = table.properties().checkOption();
+    if (check != TableProperties.CheckOption.NONE) {
+      options.add("check_option=" + check.name().toLowerCase(Locale.ROOT));
+    }
+    return options.isEmpty() ? null : ArrayValue.of(SqlType.TEXT, List.copyOf(options));
+  }
+
+  private static @Nullable ArrayValue acl(RelationView relation, DatabaseView database) {
+    if (relation.index() != null) {
+      return null;
+    }
+    return switch (relation.descriptor()) {
+      case TableDescriptor table ->
+          AclItems.of("r", table.owner(), whole(table), List.of(), database);
+      case SequenceDescriptor sequence ->
+          AclItems.of("s", sequence.owner(), sequence.privileges(), List.of(), database);
+      case null, default -> null;
+    };
+  }
+
+  private static List<Privilege> whole(TableDescriptor table) {
+    return table.properties().privileges().stream().filter(it -> it.columnId() == 0).toList();
+  }
+
+  private static boolean isPopulated(RelationView relation) {
+    TableDescriptor table = relation.table();
+    return table == null || table.properties().populated();
+  }
+
+  private static long accessMethod(Kind kind) {
+    return switch (kind) {
+      case TABLE -> HEAP;
+      case INDEX -> BTREE;
+      case MATERIALIZED_VIEW -> HEAP;
+      case VIEW, SEQUENCE, COMPOSITE_TYPE -> 0;
+    };
+  }
+
+  /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that
+  /// have some.
+  static boolean hasTriggers(TableDescriptor table, DatabaseView database) {
+    return !table.triggers().list().isEmpty()
+        || PartitionTree.lineage(database.catalog(), table).stream()
+            .anyMatch(it ->
+                !it.foreignKeys().isEmpty() || !database.catalog().referencing(it.id()).isEmpty());
+  }
+
+  private static double rowCount(RelationView relation, DatabaseView database) {
+    return switch (relation.kind()) {
+      case TABLE ->
+          relation.isSystem() ? -1 : PartitionCatalog.estimatedRows(relation.oid(), database);
+      case MATERIALIZED_VIEW -> database.state().estimatedRows(relation.oid());
+      case SEQUENCE -> 1;
+      case VIEW, COMPOSITE_TYPE -> -1;
+      case INDEX ->
+          relation.descriptor() instanceof TableDescriptor table
+                  && relation.index() != null
+                  && relation.index().predicateSql() == null
+              ? database.state().estimatedRows(table.id())
+              : -1;
+    };
+  }
+
+  /// From the rows and their types: to measure would ask every range at each read of `pg_class`.
+  /// With an unknown number of rows it is 0, as in PostgreSQL.
+  private static long pageCount(RelationView relation, double tuples) {
+    if (tuples <= 0) {
+      return 0;
+    }
+    long width =
+        relation.attributes().stream()
+            .mapToLong(it -> TypeCatalog.of(it.type()).length())
+            .map(length -> length > 0 ? length : VARIABLE_BYTES)
+            .sum();
+    return Math.clamp((long) Math.ceil(tuples * width / PAGE_BYTES), 1, Integer.MAX_VALUE);
+  }
+}

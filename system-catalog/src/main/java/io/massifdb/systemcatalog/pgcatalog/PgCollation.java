@@ -1,0 +1,83 @@
+package io.massifdb.systemcatalog.pgcatalog;
+
+import io.massifdb.catalog.CatalogCollations;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.table.CatalogTable;
+import io.massifdb.systemcatalog.table.FixedTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import io.massifdb.systemcatalog.table.SystemKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_collation`.
+public final class PgCollation extends CatalogTable {
+  private static final FixedTable BY_CODE_POINTS = new FixedTable("pg_collation");
+  private static final int UTF8 = 6;
+
+  /// A collation as the catalogs name it.
+  public record Named(long oid, long schema, String name) {}
+
+  public PgCollation() {
+    super("pg_collation", 0, SystemKey.oid("oid"), SystemKey.name("collname"));
+  }
+
+  public static List<Named> names(DatabaseView database) {
+    List<Named> names = new ArrayList<>();
+    for (CatalogCollations.Found it : database.collations().all()) {
+      names.add(new Named(it.defined().id(), it.schema().id(), it.defined().name()));
+    }
+    for (List<@Nullable Object> row : BY_CODE_POINTS.content()) {
+      names.add(
+          new Named(
+              (Long) Objects.requireNonNull(row.getFirst()),
+              SystemSchemas.PG_CATALOG_OID,
+              String.valueOf(row.get(1))));
+    }
+    for (BuiltInCollations.Entry it : BuiltInCollations.icu()) {
+      names.add(new Named(it.oid(), SystemSchemas.PG_CATALOG_OID, it.collation().name()));
+    }
+    return names;
+  }
+
+  @Override
+  protected void fillBuiltIn(RowSet rows) {
+    rows.addAll(BY_CODE_POINTS.content());
+    for (BuiltInCollations.Entry it : BuiltInCollations.icu()) {
+      describe(rows.add(), it.oid(), it.collation())
+          .set("collnamespace", SystemSchemas.PG_CATALOG_OID)
+          .set("collowner", DatabaseView.BOOTSTRAP_ROLE);
+    }
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    if (!rows.wantsRest()) {
+      return;
+    }
+    for (CatalogCollations.Found it : database.collations().all()) {
+      describe(rows.add(), it.defined().id(), it.defined().collation())
+          .set("collnamespace", it.schema().id())
+          .set("collowner", database.roleOid(it.owner(database.catalog())));
+    }
+  }
+
+  private static RowSet.Row describe(RowSet.Row row, long oid, Collation collation) {
+    row.set("oid", oid)
+        .set("collname", collation.name())
+        .set("collisdeterministic", collation.deterministic());
+    return collation.isByCodePoints()
+        ? row.set("collprovider", "c")
+            .set("collencoding", UTF8)
+            .set("collcollate", "C")
+            .set("collctype", "C")
+        : row.set("collprovider", "i")
+            .set("collencoding", -1)
+            .set("colliculocale", collation.locale())
+            .set("collversion", collation.version());
+  }
+}

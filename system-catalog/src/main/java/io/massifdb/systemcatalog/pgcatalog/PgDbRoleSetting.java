@@ -1,0 +1,58 @@
+package io.massifdb.systemcatalog.pgcatalog;
+
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.DefaultSetting;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.table.ListedTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_db_role_setting`: the parameters with which the sessions of a database or a role
+/// begin, of the whole cluster.
+public final class PgDbRoleSetting extends ListedTable {
+  public PgDbRoleSetting() {
+    super("pg_db_role_setting");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    for (DatabaseDescriptor each : database.catalog().databases()) {
+      add(rows, 0, each.settings());
+    }
+    for (RoleDescriptor role : database.catalog().roles()) {
+      add(rows, role.id(), role.settings());
+    }
+  }
+
+  /// What a role begins with in every database, as `pg_roles.rolconfig` shows it.
+  static @Nullable ArrayValue everywhere(RoleDescriptor role) {
+    List<String> texts =
+        role.settings().stream()
+            .filter(it -> it.databaseId() == 0)
+            .map(it -> it.name() + "=" + it.value())
+            .toList();
+    return texts.isEmpty() ? null : ArrayValue.of(SqlType.TEXT, texts);
+  }
+
+  private static void add(RowSet rows, long roleId, List<DefaultSetting> settings) {
+    Map<Long, List<String>> byDatabase =
+        settings.stream()
+            .collect(
+                Collectors.groupingBy(
+                    DefaultSetting::databaseId,
+                    LinkedHashMap::new,
+                    Collectors.mapping(it -> it.name() + "=" + it.value(), Collectors.toList())));
+    byDatabase.forEach((databaseId, texts) ->
+        rows.add()
+            .set("setdatabase", databaseId)
+            .set("setrole", roleId)
+            .set("setconfig", ArrayValue.of(SqlType.TEXT, texts)));
+  }
+}

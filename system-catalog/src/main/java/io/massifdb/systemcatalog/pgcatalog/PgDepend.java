@@ -1,0 +1,251 @@
+package io.massifdb.systemcatalog.pgcatalog;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.systemcatalog.database.Address;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.SyntheticOids;
+import io.massifdb.systemcatalog.database.TableIndex;
+import io.massifdb.systemcatalog.dependency.DependencyGraph;
+import io.massifdb.systemcatalog.dependency.Dependent;
+import io.massifdb.systemcatalog.dependency.Referenced;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
+import io.massifdb.systemcatalog.listing.ListedRelations;
+import io.massifdb.systemcatalog.routine.RoutineRows;
+import io.massifdb.systemcatalog.table.CatalogTable;
+import io.massifdb.systemcatalog.table.ObjectLookup;
+import io.massifdb.systemcatalog.table.RowSet;
+import io.massifdb.systemcatalog.table.SystemKey;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_depend`: the edges of the [DependencyGraph], which column owns a sequence, which
+/// constraint an index.
+public final class PgDepend extends CatalogTable {
+  private static final long EXTENSION_CATALOG = 3079;
+  private static final long TYPE_CATALOG = 1247;
+  private static final long COLLATION_CATALOG = 3456;
+
+  /// Its row is in `pg_extension.txt`.
+  private static final long MASSIF_EXTENSION = 13701;
+
+  public PgDepend() {
+    super(
+        "pg_depend",
+        2.5,
+        SystemKey.of("objid", ObjectLookup.OID_OF_USER),
+        SystemKey.of("refobjid", ObjectLookup.DEPENDED_ON));
+  }
+
+  /// What is there anyway, so that pg_dump leaves it out.
+  private static void addExtension(RowSet rows, long catalog, long object) {
+    rows.add()
+        .set("classid", catalog)
+        .set("objid", object)
+        .set("refclassid", EXTENSION_CATALOG)
+        .set("refobjid", MASSIF_EXTENSION)
+        .set("deptype", "e");
+  }
+
+  /// pg_dump creates objects in the order of these rows.
+  private static void addEdges(RowSet rows, Relation relation, DatabaseView database) {
+    Map<Address, Set<Address>> all = new LinkedHashMap<>();
+    for (DependencyGraph.Edge edge : new DependencyGraph(database.catalog()).edges(relation)) {
+      Address to = address(edge.to(), relation.schemaId(), database);
+      if (to != null) {
+        addresses(edge.from())
+            .forEach(it -> all.computeIfAbsent(it, _ -> new LinkedHashSet<>()).add(to));
+      }
+    }
+    all.forEach((from, targets) -> {
+      // The row of a column stands for its table too.
+      Each.filter(List.copyOf(targets), it -> it.column() != 0)
+          .forEach(it -> targets.remove(new Address(it.catalog(), it.oid())));
+      boolean index = from.catalog() == PgClass.OID && from.oid() != relation.id();
+      targets.forEach(to -> add(rows, from, to, index && to.column() != 0 ? "a" : "n"));
+    });
+  }
+
+  /// The rule of a view and the policies of a table go with it.
+  private static void addParts(RowSet rows, TableDescriptor table) {
+    Address owner = new Address(PgClass.OID, table.id());
+    if (table.viewSql() != null) {
+      add(rows, new Address(PgRewrite.OID, SyntheticOids.of(table.id(), 0)), owner, "i");
+    }
+    table
+        .properties()
+        .security()
+        .policies()
+        .forEach(it -> add(rows, new Address(PgPolicy.OID, it.id()), owner, "a"));
+  }
+
+  private static void addSearchObjects(RowSet rows, DatabaseView database) {
+    Installations installed = ExtensionCatalog.names(database).installations();
+    for (SearchObject user : installed.searchObjects()) {
+      for (Referenced used : DependencyGraph.referencedBy(user, installed)) {
+        add(
+            rows,
+            new Address(ExtensionCatalog.catalogOf(user), user.oid()),
+            requireNonNull(address(used, user.schemaId(), database)),
+            "n");
+      }
+    }
+  }
+
+  private static List<Address> addresses(Dependent dependent) {
+    return switch (dependent) {
+      case Dependent.OfDefinition it -> addresses(it.definition());
+      case Dependent.OfColumn it ->
+          List.of(
+              new Address(PgClass.OID, it.table().id(), it.table().columnNumber(it.column().id())));
+      case Dependent.OfIndex it -> List.of(new Address(PgClass.OID, it.index().oid()));
+      case Dependent.Whole it -> List.of(new Address(catalogOf(it.relation()), it.relation().id()));
+    };
+  }
+
+  /// The objects for which PostgreSQL records the dependencies of a definition.
+  private static List<Address> addresses(Definition definition) {
+    Relation owner = definition.owner();
+    int number = definition.number();
+    Address whole = new Address(catalogOf(owner), owner.id());
+    return switch (definition.kind()) {
+      case QUERY ->
+          List.of(
+              definition.isBody()
+                  ? whole
+                  : new Address(PgRewrite.OID, SyntheticOids.of(owner.id(), 0)));
+      case DEFAULT, GENERATED -> {
+        TableDescriptor table = (TableDescriptor) owner;
+        yield table.column(number).filling().isIdentity()
+            ? List.of()
+            : List.of(
+                new Address(
+                    PgAttrdef.OID, SyntheticOids.of(owner.id(), table.columnNumber(number))));
+      }
+      case CHECK, DOMAIN_CHECK ->
+          List.of(new Address(PgConstraint.OID, SyntheticOids.of(owner.id(), number)));
+      case TRIGGER -> List.of(new Address(PgTrigger.OID, definition.trigger().oid()));
+      case POLICY_USING, POLICY_CHECK ->
+          List.of(new Address(PgPolicy.OID, definition.policy().id()));
+      case PARAMETER_DEFAULT, ROUTINE, DOMAIN_DEFAULT -> List.of(whole);
+      case INDEXED ->
+          ((TableDescriptor) owner)
+              .indexes().stream()
+                  .filter(it -> it.uses(number))
+                  .map(it -> new Address(PgClass.OID, it.oid()))
+                  .toList();
+    };
+  }
+
+  /// Null for a built-in object, which cannot be dropped.
+  ///
+  /// @param schemaId of the dependent, which chooses among collations of one name
+  private static @Nullable Address address(
+      Referenced object, long schemaId, DatabaseView database) {
+    return switch (object) {
+      case Referenced.OfRelation(long id, int column) -> {
+        Relation target = database.catalog().relation(id).orElse(null);
+        yield new Address(
+            catalogOf(target),
+            id,
+            target instanceof TableDescriptor table && column != 0
+                ? table.columnNumber(column)
+                : 0);
+      }
+      case Referenced.OfConstraint it -> new Address(PgConstraint.OID, it.oid());
+      case Referenced.OfCollation(String name) ->
+          database
+              .collations()
+              .defined(name, schemaId)
+              .map(it -> new Address(COLLATION_CATALOG, it.defined().id()))
+              .orElse(null);
+      case Referenced.OfSearchObject it when it.extension() == null -> {
+        SearchObject defined = ExtensionCatalog.names(database).installations().find(it.oid());
+        yield defined == null ? null : new Address(ExtensionCatalog.catalogOf(defined), it.oid());
+      }
+      default -> ExtensionCatalog.address(object);
+    };
+  }
+
+  private static long catalogOf(@Nullable Relation object) {
+    return switch (object) {
+      case RoutineDescriptor routine -> RoutineRows.catalogOf(routine);
+      case TypeDescriptor _ -> TYPE_CATALOG;
+      case null, default -> PgClass.OID;
+    };
+  }
+
+  private static void add(RowSet rows, Address from, Address to, String type) {
+    rows.add()
+        .set("classid", from.catalog())
+        .set("objid", from.oid())
+        .set("objsubid", from.column())
+        .set("refclassid", to.catalog())
+        .set("refobjid", to.oid())
+        .set("refobjsubid", to.column())
+        .set("deptype", type);
+  }
+
+  private static int ownerNumber(SequenceDescriptor sequence, DatabaseView database) {
+    return database
+        .table(sequence.ownerTableId())
+        .map(table -> table.columnNumber(sequence.ownerColumnId()))
+        .orElse(sequence.ownerColumnId());
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    if (rows.wantsRest()) {
+      addExtension(rows, PgNamespace.OID, SystemSchemas.MASSIF_INTERNAL_OID);
+      for (SystemRelation table : ListedRelations.ALL.list()) {
+        if (table.schema().equals(SystemSchemas.MASSIF_INTERNAL)) {
+          addExtension(rows, PgClass.OID, table.oid());
+        }
+      }
+      new ExtensionCatalog(database).addMembers(rows);
+      addSearchObjects(rows, database);
+    }
+    List<TableDescriptor> tables = rows.wantedTables(database);
+    tables.forEach(table -> addParts(rows, table));
+    Stream.of(rows.wantedTypes(database), tables, rows.wantedRoutines(database))
+        .<Relation>flatMap(List::stream)
+        .forEach(relation -> addEdges(rows, relation, database));
+    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
+      if (sequence.ownerTableId() != 0) {
+        rows.add()
+            .set("classid", PgClass.OID)
+            .set("objid", sequence.id())
+            .set("refclassid", PgClass.OID)
+            .set("refobjid", sequence.ownerTableId())
+            .set("refobjsubid", ownerNumber(sequence, database))
+            .set("deptype", database.isIdentity(sequence) ? "i" : "a");
+      }
+    }
+    for (TableIndex index : rows.wantedIndexes(database)) {
+      if (index.isConstraint()) {
+        rows.add()
+            .set("classid", PgClass.OID)
+            .set("objid", index.index().oid())
+            .set("refclassid", PgConstraint.OID)
+            .set("refobjid", index.index().oid())
+            .set("deptype", "i");
+      }
+    }
+  }
+}

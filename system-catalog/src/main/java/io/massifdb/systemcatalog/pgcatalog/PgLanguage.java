@@ -1,0 +1,40 @@
+package io.massifdb.systemcatalog.pgcatalog;
+
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.privilege.LanguagePrivileges;
+import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.systemcatalog.database.AclItems;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.table.FixedTable;
+import io.massifdb.systemcatalog.table.ListedTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_language`: the same languages in every database, with the privileges of this one.
+public final class PgLanguage extends ListedTable {
+  private final FixedTable languages = new FixedTable("pg_language");
+
+  public PgLanguage() {
+    super("pg_language");
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    LanguagePrivileges privileges =
+        database
+            .catalog()
+            .database(database.id())
+            .map(DatabaseDescriptor::languages)
+            .orElse(LanguagePrivileges.INITIAL);
+    for (List<@Nullable Object> language : languages.content()) {
+      List<@Nullable Object> row = new ArrayList<>(language);
+      List<Privilege> held = privileges.of(String.valueOf(row.get(languages.ordinal("lanname"))));
+      row.set(
+          languages.ordinal("lanacl"),
+          AclItems.of("l", LanguagePrivileges.owner(), held, Privilege.USAGE_FOR_ALL, database));
+      rows.addAll(List.<List<@Nullable Object>>of(row));
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.massifdb.systemcatalog.pgcatalog;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.function.Function;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
+import io.massifdb.systemcatalog.routine.RoutineRows;
+import io.massifdb.systemcatalog.table.CatalogTable;
+import io.massifdb.systemcatalog.table.RowSet;
+import io.massifdb.systemcatalog.table.SystemKey;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// `pg_catalog.pg_proc`: the function library and users' routines.
+public final class PgProc extends CatalogTable {
+  static final long OID = 1255;
+  private static final long INTERNAL_LANGUAGE = 12;
+
+  public PgProc() {
+    super("pg_proc", 0.1, SystemKey.oid("oid"), SystemKey.name("proname"));
+  }
+
+  @Override
+  protected void fillBuiltIn(RowSet rows) {
+    for (FunctionCatalog.Entry entry : FunctionCatalog.functions()) {
+      Function function = entry.function();
+      boolean variadic = function != null && function.variadic();
+      rows.add()
+          .set("oid", entry.oid())
+          .set("proname", entry.name())
+          .set("pronamespace", SystemSchemas.PG_CATALOG_OID)
+          .set("proowner", DatabaseView.BOOTSTRAP_ROLE)
+          .set("prolang", INTERNAL_LANGUAGE)
+          .set("procost", 1.0)
+          .set("prorows", entry.returnsSet() ? 1000.0 : 0.0)
+          .set("provariadic", variadic ? entry.arguments().getLast() : 0)
+          .set("prokind", entry.kind())
+          .set("proisstrict", entry.strict())
+          .set("proretset", entry.returnsSet())
+          .set("provolatile", entry.volatility())
+          .set("proparallel", "s")
+          .set("pronargs", entry.arguments().size())
+          .set("pronargdefaults", function == null ? 0 : function.optional())
+          .set("prorettype", entry.result())
+          .set("proargtypes", RowSet.vector(SqlType.OID, entry.arguments()))
+          .set("prosrc", entry.name());
+    }
+  }
+
+  @Override
+  protected List<List<@Nullable Object>> inDatabase(
+      List<List<@Nullable Object>> builtInRows, DatabaseView database) {
+    return new ExtensionCatalog(database)
+        .placed(builtInRows, ordinal("pronamespace"), ExtensionCatalog::ownerOfFunction);
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    RoutineRows.fill(rows, database);
+  }
+}

@@ -1,0 +1,43 @@
+package io.massifdb.systemcatalog.state;
+
+/// What is counted for a database, a table or an index. Nodes send the [#number]s, so a new counter
+/// goes to the end.
+public enum Counter {
+  /// Of a table its sequential scans; of an index its own.
+  SCANS,
+  /// The rows or entries that those scans looked at.
+  READ,
+  /// Rows that were reached through an index.
+  FETCHED,
+  INSERTED,
+  UPDATED,
+  DELETED,
+  MODIFIED_SINCE_ANALYSIS,
+  ANALYSES,
+  AUTOMATIC_ANALYSES,
+  LAST_ANALYSIS,
+  LAST_AUTOMATIC_ANALYSIS,
+  COMMITS,
+  ROLLBACKS,
+  DEADLOCKS,
+  TEMPORARY_FILES,
+  TEMPORARY_BYTES,
+  SESSIONS,
+  OPEN_SESSIONS,
+  KILLED_SESSIONS,
+  SESSION_MICROS,
+  ACTIVE_MICROS,
+  IDLE_IN_TRANSACTION_MICROS,
+  LAST_RESET;
+
+  /// Its place in `values()`.
+  @SuppressWarnings("EnumOrdinal")
+  public int number() {
+    return ordinal();
+  }
+
+  /// Microseconds since 1970, 0 for never: of two nodes the later counts, not the sum.
+  boolean isMoment() {
+    return this == LAST_ANALYSIS || this == LAST_AUTOMATIC_ANALYSIS || this == LAST_RESET;
+  }
+}

@@ -1,0 +1,17 @@
+package io.massifdb.systemcatalog.state;
+
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the running node knows of placement beside the catalog. A port; the server implements it.
+public interface PlacementState {
+  /// How long old versions are kept where no zone configuration says.
+  Duration usualGcTtl();
+
+  /// In the order of the ranges' keys.
+  List<RangeViolation> violations();
+
+  /// @param tableName of the first table in the range, qualified; null if it has none
+  record RangeViolation(long rangeId, @Nullable String tableName, String kind, String detail) {}
+}

@@ -1,0 +1,96 @@
+package io.massifdb.systemcatalog.state;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The statistics of the cluster, for one session. A port; the server implements it. Who may see or
+/// reset what is the caller's business. A method that takes the name of a `view` asks all nodes,
+/// once in a statement, and warns the session of those that are missing.
+public interface StatisticsPort {
+  /// Has nothing, for planning alone and for tests.
+  StatisticsPort NONE = new StatisticsPort() {};
+
+  /// Of the tables and indexes of the session's database.
+  default Counts relations(String view) {
+    return new Counts();
+  }
+
+  /// The same for the session's open transaction block alone.
+  default Counts ofTransaction() {
+    return new Counts();
+  }
+
+  default Counts databases(String view) {
+    return new Counts();
+  }
+
+  /// The number of sessions by node id, without the nodes that do not tell.
+  default Map<Long, Long> sessionsByNode() {
+    return Map.of();
+  }
+
+  default Statements statements(String view, Detail detail) {
+    return new Statements(List.of(), 0, 0);
+  }
+
+  /// Sets the counters of a table or an index to zero on all nodes; for 0, all of the database.
+  default void resetCounters(long oid) {}
+
+  default void resetStatements(StatementCost.Key which) {}
+
+  /// What the last analysis found, in the order of the columns; empty before the first.
+  default List<ColumnSummary> columns(TableDescriptor table) {
+    return List.of();
+  }
+
+  /// The schema changes that outlast their transactions, running and recent.
+  default List<Job> jobs() {
+    return List.of();
+  }
+
+  /// How much of the statements is wanted.
+  enum Detail {
+    NO_ENTRIES,
+    ENTRIES,
+    ENTRIES_AND_PLANS
+  }
+
+  /// @param evictions how often a node has made room for new statements
+  /// @param resetMicros when a node last started, or dropped all statements; since 1970
+  record Statements(List<StatementCost> entries, long evictions, long resetMicros) {}
+
+  /// @param distinct the number of different values
+  /// @param frequencies for each common value
+  /// @param bounds of the histogram of the other values
+  record ColumnSummary(
+      ColumnDescriptor column,
+      double nullFraction,
+      double distinct,
+      double correlation,
+      List<Object> common,
+      List<Double> frequencies,
+      List<Object> bounds) {}
+
+  /// Times are microseconds since 1970.
+  ///
+  /// @param tableId -1 for a job that is not of one table
+  /// @param status as `running`, `succeeded` or `failed`
+  /// @param rows dealt with so far
+  /// @param fraction null if the job does not know it
+  record Job(
+      long id,
+      String kind,
+      long tableId,
+      int indexId,
+      String statement,
+      String status,
+      long rows,
+      long nodeId,
+      long startedMicros,
+      @Nullable Long finishedMicros,
+      @Nullable String error,
+      @Nullable Double fraction) {}
+}

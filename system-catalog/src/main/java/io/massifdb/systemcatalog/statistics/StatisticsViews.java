@@ -1,0 +1,34 @@
+package io.massifdb.systemcatalog.statistics;
+
+import io.massifdb.systemcatalog.table.SystemTable;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The list of the views of this package.
+public final class StatisticsViews {
+  private StatisticsViews() {}
+
+  public static List<SystemTable> all() {
+    List<SystemTable> views = new ArrayList<>();
+    for (Scope scope : Scope.values()) {
+      views.add(new PgStatTables(scope));
+      views.add(new PgStatXactTables(scope));
+      views.add(new PgStatIndexes(scope));
+      views.add(new PgStatio(scope, "tables", Scope::tables));
+      views.add(new PgStatio(scope, "indexes", Scope::indexes));
+      views.add(new PgStatio(scope, "sequences", Scope::sequences));
+    }
+    for (String about : List.of("archiver", "bgwriter", "recovery_prefetch", "wal")) {
+      views.add(new NullRowView("pg_stat_" + about));
+    }
+    views.add(new PgStatDatabase());
+    views.add(new PgStatDatabaseConflicts());
+    views.add(new PgStatGssapi());
+    views.add(new PgStatStatements());
+    views.add(new PgStatStatementsInfo());
+    views.add(new PgStats());
+    views.add(new MassifStatements());
+    views.add(new MassifJobs());
+    return views;
+  }
+}

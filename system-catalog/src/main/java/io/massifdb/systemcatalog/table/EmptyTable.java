@@ -1,0 +1,38 @@
+package io.massifdb.systemcatalog.table;
+
+import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.systemcatalog.database.DatabaseView;
+import java.util.Set;
+
+/// A table about something that MassifDB does not have: triggers, policies, publications ...
+public final class EmptyTable extends ListedTable {
+  /// These would have rows in PostgreSQL, so an empty answer could mislead.
+  private static final Set<String> UNTRACKED =
+      Set.of(
+          "pg_largeobject",
+          "pg_shdepend",
+          "pg_stat_progress_analyze",
+          "domain_constraints",
+          "user_defined_types");
+
+  public EmptyTable(String name) {
+    super(name);
+  }
+
+  public EmptyTable(String schema, String name) {
+    super(schema, name);
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
+    if (name().equals("pg_largeobject")
+        && !database.context().rights().has(PredefinedRole.READ_ALL_DATA)) {
+      throw Rights.denied("table", name());
+    }
+    if (UNTRACKED.contains(name())) {
+      database.state().report(Ignored.UNTRACKED_TABLE.of(name()));
+    }
+  }
+}

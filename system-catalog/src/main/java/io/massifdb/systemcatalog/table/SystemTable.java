@@ -1,0 +1,53 @@
+package io.massifdb.systemcatalog.table;
+
+import io.massifdb.sqlfrontend.algebra.SystemColumn;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.systemcatalog.state.SystemContext;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A computed table of `pg_catalog` or `information_schema`. Implementations are thread-safe.
+public interface SystemTable {
+
+  SystemRelation relation();
+
+  default String name() {
+    return relation().name();
+  }
+
+  default List<SystemColumn> columns() {
+    return relation().columns();
+  }
+
+  /// All rows for the database of the context. Values stand in the order of the columns, as Java
+  /// objects of the class that module `expression` prescribes for each type; null is SQL's NULL.
+  List<List<@Nullable Object>> rows(SystemContext context);
+
+  /// The same for a caller that reads only these columns; the others hold anything. The caller must
+  /// not change the rows.
+  default List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
+    return rows(context);
+  }
+
+  /// The same for a caller that needs only the rows with these values in one of the [#keys].
+  default List<List<@Nullable Object>> rows(
+      SystemContext context, List<Integer> ordinals, SystemKey key, KeyValues values) {
+    return rows(context, ordinals);
+  }
+
+  /// The access paths. Of two that promise equally few rows, the planner takes the first.
+  default List<SystemKey> keys() {
+    return List.of();
+  }
+
+  /// A guess at the number of rows in a database with so many tables, views, sequences, types and
+  /// routines.
+  default double expectedRows(int objects) {
+    return 100;
+  }
+
+  /// A guess at the number of rows that have one value of a key.
+  default double expectedRows(int objects, SystemKey key) {
+    return expectedRows(objects);
+  }
+}
