@@ -402,7 +402,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
-              <excludePackageNames>*.proto:*.v1:*.generated</excludePackageNames>
+              <excludePackageNames>*.proto:*.v1:*.generated:io.massifdb.jdbc.internal:io.massifdb.jdbc.internal.*</excludePackageNames>
               <doclint>none</doclint>
               <quiet>true</quiet>
               <use>false</use>

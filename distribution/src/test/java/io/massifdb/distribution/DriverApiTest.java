@@ -94,6 +94,7 @@ class DriverApiTest {
         .contains(MassifDriver.class.getName());
     new OutputFilter(options).filter(classes);
     classes.removeIf(type -> type.isBinaryCompatible() && type.isSourceCompatible());
+    classes.removeIf(type -> type.getFullyQualifiedName().startsWith("io.massifdb.jdbc.internal."));
     return classes.isEmpty() ? "" : new StdoutOutputGenerator(options, classes).generate();
   }
 

@@ -1,5 +1,14 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.topology.HostSelector;
+import io.massifdb.jdbc.internal.topology.KnownNode;
+import io.massifdb.jdbc.internal.topology.NodeName;
+import io.massifdb.jdbc.internal.topology.Preferences;
+import io.massifdb.jdbc.internal.topology.Topology;
+import io.massifdb.jdbc.internal.url.DriverOption;
+import io.massifdb.jdbc.internal.url.HostAddress;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.util.List;

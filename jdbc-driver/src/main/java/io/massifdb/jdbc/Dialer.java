@@ -1,5 +1,10 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.topology.NodeName;
+import io.massifdb.jdbc.internal.url.DriverOption;
+import io.massifdb.jdbc.internal.url.HostAddress;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;

@@ -1,5 +1,8 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.url.DriverOption;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import io.massifdb.jdbc.spi.ClusterControl;
 import java.sql.SQLException;
 import java.util.List;

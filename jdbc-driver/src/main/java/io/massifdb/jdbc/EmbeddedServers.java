@@ -1,5 +1,9 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.url.DriverOption;
+import io.massifdb.jdbc.internal.url.EmbeddedProperties;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import io.massifdb.jdbc.spi.ClusterControl;
 import io.massifdb.jdbc.spi.EmbeddedServerProvider;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.session.SessionEffects;
+import io.massifdb.jdbc.internal.session.StatementTraits;
+import io.massifdb.jdbc.internal.url.HostAddress;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.sql.CallableStatement;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

@@ -1,5 +1,7 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -1,5 +1,6 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.session.StatementTraits;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;

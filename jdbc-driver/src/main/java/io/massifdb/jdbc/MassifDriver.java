@@ -1,5 +1,9 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.url.DriverOption;
+import io.massifdb.jdbc.internal.url.EmbeddedProperties;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;

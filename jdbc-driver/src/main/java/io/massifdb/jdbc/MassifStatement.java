@@ -1,5 +1,7 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.session.StatementTraits;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,5 +1,11 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.session.CalledFunctions;
+import io.massifdb.jdbc.internal.session.StatementTraits;
+import io.massifdb.jdbc.internal.url.DriverOption;
+import io.massifdb.jdbc.internal.url.HostAddress;
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;

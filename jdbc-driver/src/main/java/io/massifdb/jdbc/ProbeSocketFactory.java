@@ -1,5 +1,6 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.topology.NodeProbe;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,5 +1,8 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.session.StatementTraits;
+import io.massifdb.jdbc.internal.url.DriverOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,5 +1,6 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.session.SessionVariables;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;

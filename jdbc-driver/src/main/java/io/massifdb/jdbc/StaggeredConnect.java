@@ -1,5 +1,7 @@
 package io.massifdb.jdbc;
 
+import io.massifdb.jdbc.internal.SqlStates;
+import io.massifdb.jdbc.internal.url.HostAddress;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,8 +7,9 @@
  * for {@code jdbc:massif:} URLs, {@link io.massifdb.jdbc.MassifDataSource} the one for pools,
  * {@link io.massifdb.jdbc.TransactionRunner} runs a transaction again when the server asks for it.
  *
- * <p>{@link io.massifdb.jdbc.Topology} holds what was discovered of a cluster and decides where
- * connections go; {@link io.massifdb.jdbc.Replay} repeats a transaction that lost a conflict.
+ * <p>{@link io.massifdb.jdbc.internal.topology.Topology} holds what was discovered of a cluster and
+ * decides where connections go; {@link io.massifdb.jdbc.Replay} repeats a transaction that lost a
+ * conflict.
  *
  * <p>The {@code Forwarding...} classes hold the calls of java.sql that only hand on; their
  * subclasses hold what is ours. Needs PgJDBC and Java 17, nothing else.

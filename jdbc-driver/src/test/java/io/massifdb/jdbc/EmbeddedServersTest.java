@@ -3,6 +3,7 @@ package io.massifdb.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.jdbc.internal.url.MassifUrl;
 import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.jdbc.spi.EmbeddedServerProvider;
 import java.sql.SQLException;

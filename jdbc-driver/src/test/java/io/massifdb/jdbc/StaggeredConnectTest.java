@@ -3,6 +3,7 @@ package io.massifdb.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.jdbc.internal.url.HostAddress;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

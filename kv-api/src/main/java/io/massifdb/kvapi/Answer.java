@@ -1,6 +1,5 @@
 package io.massifdb.kvapi;
 
-import io.massifdb.kvapi.changes.ChangePage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.replica.MergeFit;
 import io.massifdb.rangestore.replica.Replica;
-import io.massifdb.rangestore.replica.StoreServices;
+import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;

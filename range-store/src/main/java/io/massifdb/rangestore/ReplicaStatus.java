@@ -2,6 +2,7 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.rangestore.load.RangeLoad;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.replica.Replica;
-import io.massifdb.rangestore.replica.StoreServices;
+import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.loop.LoopSettings;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
-import io.massifdb.rangestore.replica.ReplicaSettings;
+import io.massifdb.rangestore.services.ReplicaSettings;
 import java.time.Duration;
 
 /**

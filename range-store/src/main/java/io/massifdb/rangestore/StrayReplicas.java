@@ -9,7 +9,7 @@ import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.rangestore.replica.Replica;
-import io.massifdb.rangestore.replica.StoreServices;
+import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;

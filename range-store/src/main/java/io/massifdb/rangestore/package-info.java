@@ -7,9 +7,10 @@
 /// ## The way of a write
 ///
 /// 1. `replica` checks the lease, and `concurrency` takes latches and waits for locks.
-/// 2. `replica` evaluates the requests against `mvcc`. The result is a command of plain effects.
+/// 2. `evaluation` runs the requests against `mvcc`. The result is a command of plain effects.
 /// 3. `loop` proposes it, and `log` makes it durable, with one sync for all ranges.
-/// 4. Each replica applies it to the `engine` in log order. Then the leaseholder answers.
+/// 4. `state` applies it to the `engine` of each replica in log order. Then the leaseholder
+///    answers.
 ///
 /// A read ends after step 2, and checks the lease once more. The engine has no write-ahead log of
 /// its own: after a crash the store applies the Raft log again from the last flush.

@@ -3,7 +3,7 @@ package io.massifdb.server;
 import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.StoreSettings;
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.seam.archive.DirectoryRules;

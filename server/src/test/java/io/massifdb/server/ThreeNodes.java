@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.rangestore.ReplicaStatus;
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;

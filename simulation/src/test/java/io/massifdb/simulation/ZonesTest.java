@@ -11,7 +11,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.load.LoadSettings;
-import io.massifdb.rangestore.loop.RaftActivity;
+import io.massifdb.rangestore.replication.RaftActivity;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.testkit.SeededRandom;

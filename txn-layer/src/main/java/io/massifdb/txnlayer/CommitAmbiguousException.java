@@ -4,7 +4,7 @@ package io.massifdb.txnlayer;
 public final class CommitAmbiguousException extends TransactionException {
   private final TransactionToken token;
 
-  CommitAmbiguousException(TransactionToken token, String message) {
+  public CommitAmbiguousException(TransactionToken token, String message) {
     super("40003", message);
     this.token = token;
   }

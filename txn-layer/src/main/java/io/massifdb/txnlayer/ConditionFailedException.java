@@ -7,7 +7,7 @@ public final class ConditionFailedException extends TransactionException {
   private final Key key;
   private final byte[] existing;
 
-  ConditionFailedException(Key key, byte[] existing) {
+  public ConditionFailedException(Key key, byte[] existing) {
     super("23505", "duplicate key " + key);
     this.key = key;
     this.existing = existing;

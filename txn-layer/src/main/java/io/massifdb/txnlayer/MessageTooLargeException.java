@@ -2,7 +2,7 @@ package io.massifdb.txnlayer;
 
 /** A request or its answer exceeds a message between nodes, and cannot be cut any further. */
 public final class MessageTooLargeException extends TransactionException {
-  MessageTooLargeException(String message) {
+  public MessageTooLargeException(String message) {
     super("54000", message);
   }
 }

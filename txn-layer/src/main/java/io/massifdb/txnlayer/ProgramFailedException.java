@@ -4,7 +4,7 @@ package io.massifdb.txnlayer;
 public final class ProgramFailedException extends TransactionException {
   private final byte[] error;
 
-  ProgramFailedException(byte[] error) {
+  public ProgramFailedException(byte[] error) {
     super("XX000", "a scan program failed");
     this.error = error;
   }

@@ -2,7 +2,7 @@ package io.massifdb.txnlayer;
 
 /** A row went to another partition. As in PostgreSQL, the statement fails and is not run again. */
 public final class RowMovedException extends TransactionException {
-  RowMovedException() {
+  public RowMovedException() {
     super(
         "40001",
         "tuple to be locked was already moved to another partition due to concurrent update");

@@ -137,7 +137,7 @@ public record ScanSpec(
         spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, true, true);
   }
 
-  ScanSpec withLock(LockStrength other) {
+  public ScanSpec withLock(LockStrength other) {
     return other == lock
         ? this
         : new ScanSpec(
@@ -154,7 +154,7 @@ public record ScanSpec(
   }
 
   /** The same scan of just these rows, in key order. */
-  ScanSpec ofRows(List<Key> keys) {
+  public ScanSpec ofRows(List<Key> keys) {
     return new ScanSpec(
         new KeySpans(keys.stream().map(KeySpan::of).toList()),
         false,

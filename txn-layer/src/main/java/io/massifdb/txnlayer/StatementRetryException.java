@@ -5,7 +5,7 @@ package io.massifdb.txnlayer;
  * after {@link Transaction#restartStatement}; locks and earlier statements are kept.
  */
 public final class StatementRetryException extends TransactionException {
-  StatementRetryException(String message) {
+  public StatementRetryException(String message) {
     super("40001", message, Origin.CHANGE);
   }
 }

@@ -1,9 +1,6 @@
 package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.Timestamp;
-import java.util.Arrays;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,84 +9,16 @@ import org.jspecify.annotations.Nullable;
  * transaction's writes up to that statement and, at READ COMMITTED, its snapshot. Confined to the
  * transaction's thread.
  */
-public final class StatementView implements AutoCloseable {
-  private final TransactionState state;
-  private final int position;
-
-  /** Null: the transaction's present snapshot. */
-  private final @Nullable Timestamp snapshot;
-
-  private final int flushes;
-  private boolean closed;
-
-  StatementView(TransactionState state, boolean locks) {
-    this.state = state;
-    this.position = state.statementStart;
-    // A lock needs the newest version of its row, which a kept snapshot may not show.
-    Timestamp present = locks ? null : state.snapshot();
-    this.snapshot = state.isolation == IsolationLevel.READ_COMMITTED ? present : null;
-    state.hasRead |= !locks; // no later statement may replace the snapshot unchecked
-    this.flushes = state.buffer.flushes();
-    state.pin(position);
-    if (state.step() > state.statementStep) {
-      state.lastingStep = state.step();
-    }
-  }
-
+public interface StatementView extends AutoCloseable {
   /** Runs reads of the transaction as part of the statement. */
-  public <T extends @Nullable Object> T read(Supplier<T> reads) {
-    return readAt(position, reads);
-  }
+  <T extends @Nullable Object> T read(Supplier<T> reads);
 
   /**
    * Whether the transaction has written the key after the statement began. Once writes have left
    * the buffer, only a write that changed the value counts.
    */
-  public boolean wasOverwritten(Key key, Transaction transaction) {
-    int now = state.buffer.position();
-    WriteBuffer.Write newest = state.buffer.visible(key, now);
-    if (newest != null || state.buffer.flushes() == flushes) {
-      return newest != null && newest.sequence() > position;
-    }
-    int running = state.statementStart;
-    try {
-      Supplier<byte @Nullable []> value = () -> transaction.get(key);
-      return !Arrays.equals(
-          this.<byte @Nullable []>readAt(position, value),
-          this.<byte @Nullable []>readAt(now, value));
-    } finally {
-      state.statementStart = running;
-    }
-  }
-
-  private <T extends @Nullable Object> T readAt(int seen, Supplier<T> reads) {
-    int running = state.statementStart;
-    Timestamp kept = state.keptSnapshot;
-    BooleanSupplier mayRestart = state.mayRestart;
-    long step = state.step();
-    boolean explicit = state.locksExplicitly;
-    state.locksExplicitly = true;
-    state.mayRestart = () -> false;
-    state.statementStart = seen;
-    state.keptSnapshot = snapshot;
-    try {
-      return reads.get();
-    } finally {
-      state.keptSnapshot = kept;
-      state.mayRestart = mayRestart;
-      state.locksExplicitly = explicit;
-      if (state.step() != step) {
-        state.lastingStep = state.step();
-      }
-      state.statementStart = Math.max(running, state.statementStart);
-    }
-  }
+  boolean wasOverwritten(Key key, Transaction transaction);
 
   @Override
-  public void close() {
-    if (!closed) {
-      closed = true;
-      state.unpin(position);
-    }
-  }
+  void close();
 }

@@ -9,8 +9,6 @@ import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.txnlayer.routing.RequestCost;
-import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +62,7 @@ public interface Transaction {
   <T> T withoutValidation(Supplier<T> reads);
 
   /**
-   * What reads see now, without the own writes, for {@link TransactionCoordinator#beginImported}.
+   * What reads see now, without the own writes, for {@code TransactionCoordinator.beginImported}.
    * Except at READ COMMITTED, S then stays: what would have moved it is a conflict.
    */
   ExportedSnapshot exportSnapshot();

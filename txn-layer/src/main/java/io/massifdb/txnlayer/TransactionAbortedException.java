@@ -5,11 +5,11 @@ package io.massifdb.txnlayer;
  * effect.
  */
 public final class TransactionAbortedException extends TransactionException {
-  TransactionAbortedException(String message) {
+  public TransactionAbortedException(String message) {
     this(message, Origin.OTHER);
   }
 
-  TransactionAbortedException(String message, Origin origin) {
+  public TransactionAbortedException(String message, Origin origin) {
     super("40001", message, origin);
   }
 }

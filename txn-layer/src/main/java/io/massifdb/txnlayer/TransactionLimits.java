@@ -38,12 +38,12 @@ public record TransactionLimits(
    * the commit, and its many small objects lengthen the garbage collector's pauses on the gateway
    * and the leaseholder.
    */
-  long laterFlushBytes() {
+  public long laterFlushBytes() {
     return Math.min(bufferBytesMax, 1L << 20);
   }
 
   /** From so many row locks on, intents replace them: they take about as much as a full buffer. */
-  long locksInMemoryMax() {
+  public long locksInMemoryMax() {
     return Math.max(1, bufferBytesMax / 256);
   }
 

@@ -2,7 +2,7 @@ package io.massifdb.cluster.allocator;
 
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.RangeLoad;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -11,7 +11,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.placement.SpanPlacements;
-import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.RangeLoad;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

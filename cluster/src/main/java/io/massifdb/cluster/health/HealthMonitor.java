@@ -9,7 +9,7 @@ import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.rangestore.Store;
-import io.massifdb.txnlayer.peers.PeerWatch;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.massifdb.cluster.health;
 import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.txnlayer.peers.PeerWatch;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.massifdb.cluster.holds;
 
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.SpanUnion;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.changes.SpanUnion;
 import java.util.List;
 
 /**

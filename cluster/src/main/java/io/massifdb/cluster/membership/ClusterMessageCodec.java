@@ -36,7 +36,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Disk;
-import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.RangeLoad;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

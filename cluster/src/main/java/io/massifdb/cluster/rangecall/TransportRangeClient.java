@@ -15,7 +15,7 @@ import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.kvapi.trace.TraceParent;
-import io.massifdb.txnlayer.peers.PeerWatch;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

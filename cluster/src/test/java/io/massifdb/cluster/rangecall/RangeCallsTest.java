@@ -26,7 +26,7 @@ import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
-import io.massifdb.txnlayer.peers.PeerWatch;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

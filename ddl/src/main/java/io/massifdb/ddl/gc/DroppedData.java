@@ -24,7 +24,7 @@ import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -13,7 +13,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.txnlayer.NewestValue;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.massifdb.distribution.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.Main;
 import io.massifdb.server.NodeConfiguration;

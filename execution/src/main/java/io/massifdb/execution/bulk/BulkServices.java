@@ -7,7 +7,7 @@ import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.massifdb.execution.feed;
 
 import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.SpanUnion;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.kvapi.changes.SpanUnion;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.TransactionUnavailableException;
-import io.massifdb.txnlayer.routing.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.feed;
 
+import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.changes.Change;
 
 /** What a {@link ChangeFeed} delivers: {@code (Begin Row* Commit | Resolved)*}. */
 public sealed interface FeedEvent {

@@ -2,12 +2,12 @@ package io.massifdb.execution.feed;
 
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.spill.EntrySorter;
+import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.kvapi.changes.Change;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.massifdb.execution.feed;
 
+import io.massifdb.kvapi.Change;
+import io.massifdb.kvapi.ChangeMode;
+import io.massifdb.kvapi.ChangePage;
+import io.massifdb.kvapi.ChangePosition;
+import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.changes.Change;
-import io.massifdb.kvapi.changes.ChangeMode;
-import io.massifdb.kvapi.changes.ChangePage;
-import io.massifdb.kvapi.changes.ChangePosition;
-import io.massifdb.kvapi.changes.ChangeQuery;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.massifdb.execution.feed;
 
+import io.massifdb.kvapi.ChangeMode;
+import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.SpanUnion;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.changes.ChangeMode;
-import io.massifdb.kvapi.changes.ChangeQuery;
-import io.massifdb.kvapi.changes.SpanUnion;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -19,7 +19,7 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.txnlayer.RangePart;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.planner.explain.NodeRun;
 import io.massifdb.planner.explain.Traffic;
-import io.massifdb.txnlayer.routing.RequestCost;
+import io.massifdb.txnlayer.RequestCost;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

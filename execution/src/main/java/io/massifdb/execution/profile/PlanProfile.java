@@ -5,7 +5,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.planner.explain.NodeRun;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.txnlayer.routing.RequestCost;
+import io.massifdb.txnlayer.RequestCost;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

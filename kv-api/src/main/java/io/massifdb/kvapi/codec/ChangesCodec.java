@@ -1,14 +1,14 @@
 package io.massifdb.kvapi.codec;
 
 import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Change;
+import io.massifdb.kvapi.ChangeMode;
+import io.massifdb.kvapi.ChangePage;
+import io.massifdb.kvapi.ChangePosition;
+import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.changes.Change;
-import io.massifdb.kvapi.changes.ChangeMode;
-import io.massifdb.kvapi.changes.ChangePage;
-import io.massifdb.kvapi.changes.ChangePosition;
-import io.massifdb.kvapi.changes.ChangeQuery;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.massifdb.rangestore.check;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.rangestore.replica.Replica;
-import io.massifdb.rangestore.replica.StatePin;
-import io.massifdb.rangestore.replica.StoreServices;
-import io.massifdb.rangestore.replica.StoredRange;
+import io.massifdb.rangestore.services.StoreServices;
+import io.massifdb.rangestore.state.StatePin;
+import io.massifdb.rangestore.state.StoredRange;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +65,7 @@ public final class ReplicaChecks {
   /** False if this store does not hold the lease. May block shortly. */
   public boolean mark(RangeId range, long marker) {
     Replica replica = replicas.apply(range);
-    return replica != null && StatePin.propose(replica, marker, MARKER_PATIENCE);
+    return replica != null && replica.proposeMarker(marker, MARKER_PATIENCE);
   }
 
   /** Completes empty if the replica has none to give. */

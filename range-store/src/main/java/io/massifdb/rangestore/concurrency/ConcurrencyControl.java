@@ -1,13 +1,13 @@
 package io.massifdb.rangestore.concurrency;
 
 import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;

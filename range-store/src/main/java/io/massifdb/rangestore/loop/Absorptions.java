@@ -7,6 +7,8 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.replication.AppliedState;
+import io.massifdb.rangestore.replication.EngineSpan;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.rangestore.snapshot.StagedSnapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.loop;
 import io.massifdb.raft.Message;
 import io.massifdb.raft.RaftNode;
 import io.massifdb.raft.Role;
+import io.massifdb.rangestore.replication.LeaseTracker;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

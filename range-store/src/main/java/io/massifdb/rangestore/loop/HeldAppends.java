@@ -8,6 +8,7 @@ import io.massifdb.raft.Message;
 import io.massifdb.raft.Message.AppendEntries;
 import io.massifdb.raft.PeerProgress;
 import io.massifdb.raft.RaftNode;
+import io.massifdb.rangestore.replication.MemberAddresses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;

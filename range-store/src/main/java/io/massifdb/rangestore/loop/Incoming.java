@@ -3,6 +3,7 @@ package io.massifdb.rangestore.loop;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.raft.Message;
+import io.massifdb.rangestore.wire.RaftMessageCodec;
 
 /** Frames from other stores on their way to the groups. */
 final class Incoming {

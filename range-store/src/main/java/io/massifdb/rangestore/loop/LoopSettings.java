@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.loop;
 
+import io.massifdb.rangestore.replication.LeaseSettings;
 import java.time.Duration;
 
 /**

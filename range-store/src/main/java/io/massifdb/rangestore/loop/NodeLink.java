@@ -2,6 +2,8 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.rangestore.replication.LeaseTracker;
+import io.massifdb.rangestore.wire.StoreBeat;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

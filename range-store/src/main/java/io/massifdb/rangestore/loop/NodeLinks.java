@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.rangestore.wire.RaftMessageCodec;
 import java.util.Map;
 import java.util.TreeMap;
 

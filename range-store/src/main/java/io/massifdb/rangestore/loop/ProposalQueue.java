@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.admission.Bundle;
+import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;

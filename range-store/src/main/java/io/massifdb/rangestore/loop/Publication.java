@@ -2,6 +2,8 @@ package io.massifdb.rangestore.loop;
 
 import io.massifdb.raft.RaftNode;
 import io.massifdb.raft.Role;
+import io.massifdb.rangestore.replication.PendingProposals;
+import io.massifdb.rangestore.replication.RaftActivity;
 import java.util.Collections;
 import java.util.Optional;
 import org.slf4j.Logger;

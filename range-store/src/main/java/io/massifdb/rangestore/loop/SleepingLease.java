@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.loop;
 
 import io.massifdb.raft.ConfigurationState;
+import io.massifdb.rangestore.replication.LeaseTracker;
 import java.util.SortedMap;
 
 /**

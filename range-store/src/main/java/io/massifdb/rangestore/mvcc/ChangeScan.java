@@ -1,14 +1,14 @@
 package io.massifdb.rangestore.mvcc;
 
+import io.massifdb.kvapi.Change;
+import io.massifdb.kvapi.ChangeMode;
+import io.massifdb.kvapi.ChangePage;
+import io.massifdb.kvapi.ChangePosition;
+import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.kvapi.changes.Change;
-import io.massifdb.kvapi.changes.ChangeMode;
-import io.massifdb.kvapi.changes.ChangePage;
-import io.massifdb.kvapi.changes.ChangePosition;
-import io.massifdb.kvapi.changes.ChangeQuery;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import java.util.ArrayList;

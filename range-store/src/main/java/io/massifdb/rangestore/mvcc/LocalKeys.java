@@ -8,7 +8,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Family;
-import io.massifdb.rangestore.loop.EngineSpan;
+import io.massifdb.rangestore.replication.EngineSpan;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -6,7 +6,6 @@ import io.massifdb.raft.Entry;
 import io.massifdb.raft.EntryType;
 import io.massifdb.rangestore.log.GroupLog;
 import io.massifdb.rangestore.loop.StoredGroups;
-import io.massifdb.rangestore.replica.OfflineMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -11,6 +11,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
 import io.massifdb.rangestore.concurrency.HeldLock;
+import io.massifdb.rangestore.concurrency.TransactionPusher;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccReader.FoundRecord;

@@ -2,7 +2,8 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
-import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,7 +17,7 @@ final class AdministrativeOutcome {
     if (!replica
         .services()
         .clock()
-        .await(proposal, deadline.atLeast(replica.settings().proposalWait()))) {
+        .await(proposal, deadline.remainingAtLeast(replica.settings().proposalWait()))) {
       return new BatchResult.Ambiguous("the change was not applied in time");
     }
     return switch (proposal.join()) {

@@ -4,6 +4,8 @@ import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.evaluation.WriteEvaluation;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 

@@ -17,12 +17,21 @@ import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.ContentionNotes;
-import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.evaluation.Attempt;
+import io.massifdb.rangestore.evaluation.FreshTimestamp;
+import io.massifdb.rangestore.evaluation.LatchSpans;
+import io.massifdb.rangestore.evaluation.Turn;
+import io.massifdb.rangestore.evaluation.WriteEvaluation;
+import io.massifdb.rangestore.lease.ClosingTracker;
+import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.state.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -139,7 +148,7 @@ final class BatchExecution {
           }
           case Round.GivesWay way -> giveWay(way);
           case Round.Again again -> {
-            if (deadline.isPast()) {
+            if (deadline.hasPassed()) {
               return new BatchResult.Unavailable("the range did not come to rest");
             }
             if (again.pauses()) {
@@ -158,7 +167,7 @@ final class BatchExecution {
           : all(new Answer.Refused(Answer.Reason.CANCELLED, "cancelled while waiting"));
     } finally {
       releaseScopedLocks();
-      attempt.settlePassed(replica.settler());
+      attempt.settlePassed(replica.settler()::start);
     }
   }
 
@@ -175,8 +184,9 @@ final class BatchExecution {
     var _ =
         await(
             Obstacle.lock(way.key(), LockStrength.SPECULATIVE, way.scoped(), WaitPolicy.WAIT),
-            Deadline.after(
-                deadline.clock(), deadline.atMost(GIVE_WAY_MAX.multipliedBy(2)).dividedBy(2)));
+            Deadline.in(
+                deadline.clock(),
+                deadline.remainingUpTo(GIVE_WAY_MAX.multipliedBy(2)).dividedBy(2)));
   }
 
   private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)
@@ -347,7 +357,8 @@ final class BatchExecution {
       }
       CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
       // A read that computed past its deadline is not thrown away for lack of one round trip.
-      Duration limit = deadline.isPast() ? replica.settings().proposalWait() : deadline.remaining();
+      Duration limit =
+          deadline.hasPassed() ? replica.settings().proposalWait() : deadline.remaining();
       return awaitQuorum(leads, limit) && leads.join() ? finished(answers) : new Round.Again(true);
     }
     return propose(tenure, turn, answers, hold, closing);
@@ -407,7 +418,7 @@ final class BatchExecution {
 
   private Turn turn(Tenure tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
     Deadline drawing =
-        Deadline.after(replica.services().clock(), replica.settings().freshTimestampBudget());
+        Deadline.in(replica.services().clock(), replica.settings().freshTimestampBudget());
     FreshTimestamp fresh =
         new FreshTimestamp() {
           private @Nullable Timestamp drawn;
@@ -532,7 +543,7 @@ final class BatchExecution {
     boolean done = false;
     inDoubt = true;
     try {
-      done = awaitQuorum(proposal, deadline.atLeast(replica.settings().proposalWait()));
+      done = awaitQuorum(proposal, deadline.remainingAtLeast(replica.settings().proposalWait()));
     } finally {
       if (!done) {
         hold.passTo(proposal);

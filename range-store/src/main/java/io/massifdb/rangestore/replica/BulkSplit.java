@@ -5,6 +5,8 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.evaluation.WriteEvaluation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.FinishedTransactions;
+import io.massifdb.rangestore.evaluation.LatchSpans;
 import java.util.List;
 
 /** What a store does when a gateway announces a commit. It waits for nothing. */

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
+import io.massifdb.rangestore.evaluation.Turn;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -11,12 +11,16 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.evaluation.AnswerPage;
+import io.massifdb.rangestore.evaluation.ScanOutput;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.IntentIndex;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccScan;
 import io.massifdb.rangestore.mvcc.RangeHistory;
 import io.massifdb.rangestore.mvcc.Version;
+import io.massifdb.rangestore.state.Applier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,12 +123,12 @@ final class FollowerRead {
         replica
             .services()
             .sender()
-            .send(new Request.Upkeep.CloseTimestamps(key, at), deadline.atMost(CATCH_UP));
+            .send(new Request.Upkeep.CloseTimestamps(key, at), deadline.remainingUpTo(CATCH_UP));
     if (!(asked instanceof Answer.Done)) {
       return false;
     }
-    Deadline caughtUp = Deadline.after(replica.services().clock(), deadline.atMost(CATCH_UP));
-    while (!reaches(at) && !caughtUp.isPast()) {
+    Deadline caughtUp = Deadline.in(replica.services().clock(), deadline.remainingUpTo(CATCH_UP));
+    while (!reaches(at) && !caughtUp.hasPassed()) {
       replica.services().clock().sleep(POLL);
     }
     return reaches(at);

@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.HistoryScan;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.time.Duration;

@@ -5,12 +5,15 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.changes.ChangeLog;
 import io.massifdb.rangestore.changes.IntentWalk;
 import io.massifdb.rangestore.changes.IntentWalk.Met;
 import io.massifdb.rangestore.changes.QuietIntents;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.concurrency.TransactionPusher;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,21 +64,21 @@ final class IntentClearance {
   @Nullable KeySpans clear(KeySpans spans) throws InterruptedException {
     KeySpans page = spans;
     Duration pause = Duration.ZERO;
-    Deadline inquiry = Deadline.after(services.clock(), replica.settings().holderInquiry());
+    Deadline inquiry = Deadline.in(services.clock(), replica.settings().holderInquiry());
     while (true) {
       IntentWalk walk = new IntentWalk(replica.reader(), upTo, quiet, watched, this::hasEnded);
       page = walk.over(page);
       List<Met> met = new ArrayList<>(walk.met());
       met.removeIf(this::isPassed);
-      if (inquiry.isPast()) {
+      if (inquiry.hasPassed()) {
         met.stream().limit(2).forEach(one -> askGateway(one.intent()));
-        inquiry = Deadline.after(services.clock(), replica.settings().holderInquiry());
+        inquiry = Deadline.in(services.clock(), replica.settings().holderInquiry());
       }
       met.forEach(this::settle);
       if (met.stream().allMatch(this::isPassed)) {
         return page;
       }
-      if (deadline.isPast()) {
+      if (deadline.hasPassed()) {
         return null;
       }
       services.clock().sleep(pause);
@@ -112,7 +115,7 @@ final class IntentClearance {
               met.intent(),
               upTo,
               standings.getOrDefault(transaction, CoordinatorStanding.ALIVE),
-              deadline.atMost(replica.settings().proposalWait()));
+              deadline.remainingUpTo(replica.settings().proposalWait()));
       fate = TransactionPusher.fateOf(state);
       if (fate == null) {
         if (commitsLater(state)) {

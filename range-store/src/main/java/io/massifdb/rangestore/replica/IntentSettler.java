@@ -9,6 +9,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.task.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,8 +118,7 @@ final class IntentSettler {
             requests,
             budget.toMillis());
     BatchResult result =
-        new BatchExecution(replica, batch, Deadline.after(replica.services().clock(), budget))
-            .run();
+        new BatchExecution(replica, batch, Deadline.in(replica.services().clock(), budget)).run();
     return result instanceof BatchResult.Answers done ? done.answers() : List.of();
   }
 

@@ -9,6 +9,8 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.rangestore.evaluation.Attempt;
+import io.massifdb.rangestore.evaluation.ReadEvaluation;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.Version;
 import java.util.ArrayList;

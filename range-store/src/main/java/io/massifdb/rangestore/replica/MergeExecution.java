@@ -12,12 +12,19 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.state.Command;
+import io.massifdb.rangestore.state.LeftLocks;
+import io.massifdb.rangestore.state.MergeChange;
+import io.massifdb.rangestore.state.MergeState;
+import io.massifdb.rangestore.state.RangeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -127,7 +134,7 @@ final class MergeExecution {
   }
 
   private BatchResult prepared() throws InterruptedException {
-    Deadline frozen = Deadline.after(replica.services().clock(), deadline.atMost(FROZEN_MAX));
+    Deadline frozen = Deadline.in(replica.services().clock(), deadline.remainingUpTo(FROZEN_MAX));
     Answer freeze = replica.services().sender().send(step(MergeStep.FREEZE), frozen.remaining());
     if (!(freeze instanceof Answer.Done)) {
       return new BatchResult.Unavailable("the right side does not freeze: " + freeze);
@@ -248,7 +255,7 @@ final class MergeExecution {
   }
 
   private BatchResult onNode(NodeId node, MergeStep step, Deadline until) {
-    Duration budget = until.atMost(NODE_BUDGET);
+    Duration budget = until.remainingUpTo(NODE_BUDGET);
     BatchRequest request =
         new BatchRequest(
             right.id(), right.epoch(), null, List.of(step(step)), Math.max(1, budget.toMillis()));

@@ -6,7 +6,12 @@ import io.massifdb.kvapi.MergeStep;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.state.Command;
+import io.massifdb.rangestore.state.MergeChange;
+import io.massifdb.rangestore.state.MergeState;
 import java.util.List;
 
 /**
@@ -44,7 +49,7 @@ final class MergeRecovery {
     Request thaw =
         new Request.Upkeep.Merging(
             replica.state().span().end(), replica.range(), right, attempt, MergeStep.THAW);
-    return replica.services().sender().send(thaw, deadline.atLeast(Replica.THAW_BUDGET))
+    return replica.services().sender().send(thaw, deadline.remainingAtLeast(Replica.THAW_BUDGET))
         instanceof Answer.Done;
   }
 

@@ -4,11 +4,19 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.state.Applier;
+import io.massifdb.rangestore.state.Command;
+import io.massifdb.rangestore.state.LeftLocks;
+import io.massifdb.rangestore.state.MergeChange;
+import io.massifdb.rangestore.state.MergeState;
+import io.massifdb.rangestore.state.RangeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,7 +81,7 @@ final class MergeRightSide {
    */
   private BatchResult confirm() throws InterruptedException {
     while (!isConfirmed()) {
-      if (deadline.isPast() || replica.isDestroyed()) {
+      if (deadline.hasPassed() || replica.isDestroyed()) {
         return refused("not frozen here yet");
       }
       replica.services().clock().sleep(POLL);

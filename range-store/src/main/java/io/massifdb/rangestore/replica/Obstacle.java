@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.rangestore.evaluation.Turn;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.util.Map;
 

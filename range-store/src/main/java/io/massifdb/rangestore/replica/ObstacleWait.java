@@ -13,11 +13,18 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.port.WaitsForSink;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.LockWait;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.concurrency.SpeculativeWait;
+import io.massifdb.rangestore.concurrency.TransactionPusher;
+import io.massifdb.rangestore.evaluation.Attempt;
+import io.massifdb.rangestore.evaluation.Turn;
 import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.services.ReplicaSettings;
+import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -184,7 +191,7 @@ final class ObstacleWait {
       if (atOnce != null) {
         return atOnce;
       }
-      while (!wait.await(deadline.atMost(delay))) {
+      while (!wait.await(deadline.remainingUpTo(delay))) {
         List<Blocker> blockers = wait.blockers();
         if (blockers.isEmpty() || (mayPush(blockers) && isOutOfTheWay(toPush, blockers))) {
           return null;
@@ -235,7 +242,7 @@ final class ObstacleWait {
     }
     Fate fate = attempt.fate(intent.transaction());
     if (fate == null) {
-      Duration budget = deadline.atMost(settings.proposalWait());
+      Duration budget = deadline.remainingUpTo(settings.proposalWait());
       CoordinatorStanding standing =
           standings.getOrDefault(intent.transaction(), CoordinatorStanding.ALIVE);
       RecordState state = pusher.push(intent, obstacle.pushTo(), standing, budget);
@@ -284,7 +291,7 @@ final class ObstacleWait {
       return new Answer.Refused(
           Answer.Reason.CONFLICT, "a row that was read is being changed by another transaction");
     }
-    if (deadline.isPast()) {
+    if (deadline.hasPassed()) {
       return new Answer.Refused(
           Answer.Reason.DEADLINE, "the deadline passed while waiting for another transaction");
     }

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
+import io.massifdb.kvapi.task.Deadline;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class RangeIds {
 
   /** Null when none could be had in time. */
   @Nullable RangeId next(Deadline deadline) {
-    while (!deadline.isPast()) {
+    while (!deadline.hasPassed()) {
       Answer present = sender.send(new Request.MetaGet(Keys.LAST_RANGE_ID), deadline.remaining());
       if (!(present instanceof Answer.Value value)) {
         return null;

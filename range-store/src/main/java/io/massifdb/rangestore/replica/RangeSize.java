@@ -9,14 +9,20 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.evaluation.WriteEvaluation;
+import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.ScanPacer;
 import io.massifdb.rangestore.mvcc.SpanMeasure;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.state.Applier;
+import io.massifdb.rangestore.state.Command;
+import io.massifdb.rangestore.state.RangeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -169,10 +175,10 @@ public final class RangeSize {
     }
     Clock clock = replica.services().clock();
     // Half of the budget stays for the write itself.
-    Duration wait = deadline.atMost(BACKPRESSURE_MAX.multipliedBy(2)).dividedBy(2);
-    Deadline until = Deadline.after(clock, wait);
-    while (!until.isPast() && replica.host().isOverdueForSplit(replica)) {
-      clock.sleep(until.atMost(POLL));
+    Duration wait = deadline.remainingUpTo(BACKPRESSURE_MAX.multipliedBy(2)).dividedBy(2);
+    Deadline until = Deadline.in(clock, wait);
+    while (!until.hasPassed() && replica.host().isOverdueForSplit(replica)) {
+      clock.sleep(until.remainingUpTo(POLL));
     }
   }
 

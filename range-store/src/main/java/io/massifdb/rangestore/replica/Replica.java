@@ -19,16 +19,32 @@ import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
+import io.massifdb.rangestore.evaluation.BatchCheck;
+import io.massifdb.rangestore.evaluation.Evaluator;
+import io.massifdb.rangestore.lease.Heirs;
+import io.massifdb.rangestore.lease.Proposer;
+import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.TenureKeeper;
 import io.massifdb.rangestore.load.CommitSample;
+import io.massifdb.rangestore.load.LoadMeter;
+import io.massifdb.rangestore.load.RangeLoad;
+import io.massifdb.rangestore.load.RequestOrigins;
 import io.massifdb.rangestore.load.SplitFinder;
-import io.massifdb.rangestore.loop.RangeStateMachine;
-import io.massifdb.rangestore.loop.ReplicaGroup;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RangeHistory;
 import io.massifdb.rangestore.mvcc.StatisticsScan;
+import io.massifdb.rangestore.replication.RangeStateMachine;
+import io.massifdb.rangestore.replication.ReplicaGroup;
+import io.massifdb.rangestore.services.ReplicaSettings;
+import io.massifdb.rangestore.services.StoreServices;
+import io.massifdb.rangestore.state.Applier;
+import io.massifdb.rangestore.state.Command;
+import io.massifdb.rangestore.state.MergeState;
+import io.massifdb.rangestore.state.RangeState;
+import io.massifdb.rangestore.state.StatePin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -205,6 +221,17 @@ public final class Replica {
     return applier.pin();
   }
 
+  /** Proposes the marker; false if the replica does not hold the lease. */
+  public boolean proposeMarker(long marker, Duration budget) {
+    Tenure tenure = tenures.current(budget);
+    if (tenure != null) {
+      var _ =
+          proposer.propose(
+              tenure, state().descriptor().epoch(), StatePin.writer(marker), Command.Effects.NONE);
+    }
+    return tenure != null;
+  }
+
   public HistoryMove historyMove() {
     return historyMove;
   }
@@ -228,7 +255,7 @@ public final class Replica {
   public BatchResult execute(BatchRequest batch) {
     batches.increment();
     Deadline deadline =
-        Deadline.after(services.clock(), Duration.ofMillis(Math.max(0, batch.budgetMillis())));
+        Deadline.in(services.clock(), Duration.ofMillis(Math.max(0, batch.budgetMillis())));
     try {
       String malformed = BatchCheck.malformed(batch);
       if (malformed != null) {
@@ -325,7 +352,7 @@ public final class Replica {
     batches.increment();
     origins.note(Objects.requireNonNull(batch.transaction()).gateway());
     load.note(batch.requests(), true);
-    Deadline deadline = Deadline.after(services.clock(), Duration.ofMillis(batch.budgetMillis()));
+    Deadline deadline = Deadline.in(services.clock(), Duration.ofMillis(batch.budgetMillis()));
     return BatchExecution.beginning(this, batch, deadline).run() instanceof BatchResult.Answers read
         ? read.answers()
         : List.of();
@@ -360,7 +387,7 @@ public final class Replica {
       return;
     }
     try {
-      new MergeRecovery(this, Deadline.after(services.clock(), THAW_BUDGET)).run();
+      new MergeRecovery(this, Deadline.in(services.clock(), THAW_BUDGET)).run();
     } finally {
       merging.set(false);
     }

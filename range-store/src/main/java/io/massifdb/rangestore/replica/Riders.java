@@ -7,10 +7,14 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.rangestore.evaluation.IntentEvaluation;
+import io.massifdb.rangestore.evaluation.RecordEvaluation;
+import io.massifdb.rangestore.evaluation.Turn;
 import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -99,7 +103,7 @@ final class Riders {
               .await(
                   CompletableFuture.allOf(
                       riders.stream().map(Rider::answer).toArray(CompletableFuture<?>[]::new)),
-                  deadline.atMost(PATIENCE));
+                  deadline.remainingUpTo(PATIENCE));
     } finally {
       // One that is on its way is executed once more, which changes nothing.
       riders.forEach(rider -> rider.answer().complete(null));

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.kvapi.task.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +40,7 @@ final class SnapshotMove {
           replica
               .services()
               .timestamps()
-              .draw(deadline.atMost(replica.settings().freshTimestampBudget()));
+              .draw(deadline.remainingUpTo(replica.settings().freshTimestampBudget()));
     } catch (TimestampUnavailableException _) {
       return result;
     }

@@ -3,8 +3,11 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.rangestore.loop.ProposalOutcome;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.MvccWriter;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.state.Command;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,11 +50,11 @@ final class Sweeper {
 
   /** Asks the running job to stop, and waits for it. Null when that takes too long. */
   @Nullable Sweep begin() throws InterruptedException {
-    Deadline deadline = Deadline.after(clock, replica.settings().proposalWait());
+    Deadline deadline = Deadline.in(clock, replica.settings().proposalWait());
     waiting.incrementAndGet();
     try {
       Sweep sweep;
-      while ((sweep = tryBegin()) == null && !deadline.isPast()) {
+      while ((sweep = tryBegin()) == null && !deadline.hasPassed()) {
         clock.sleep(POLL);
       }
       return sweep;

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
-import io.massifdb.rangestore.loop.ReplicaChange;
+import io.massifdb.rangestore.replication.ReplicaChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

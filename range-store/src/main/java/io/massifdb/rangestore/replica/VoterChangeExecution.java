@@ -6,7 +6,12 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.raft.PeerProgress;
+import io.massifdb.rangestore.lease.Heirs;
+import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.state.Command;
+import io.massifdb.rangestore.state.MergeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -51,7 +56,7 @@ final class VoterChangeExecution {
       if (end != null) {
         return end;
       }
-      if (deadline.isPast()) {
+      if (deadline.hasPassed()) {
         return refused(Answer.Reason.DEADLINE, "the members of the range still change");
       }
       replica.services().clock().sleep(POLL);
@@ -127,8 +132,8 @@ final class VoterChangeExecution {
     if (alive) {
       silence = null;
     } else if (since == null) {
-      silence = Deadline.after(replica.services().clock(), SILENCE);
-    } else if (since.isPast()) {
+      silence = Deadline.in(replica.services().clock(), SILENCE);
+    } else if (since.hasPassed()) {
       return refused(Answer.Reason.DEADLINE, "a new member does not answer");
     }
     return null;

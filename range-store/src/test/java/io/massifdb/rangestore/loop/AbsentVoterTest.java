@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.raft.Message;
+import io.massifdb.rangestore.replication.ReplicaGroup;
+import io.massifdb.rangestore.wire.RaftMessageCodec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.wire.RaftMessageCodec;
 import io.massifdb.testkit.SimulatedNetwork.Link;
 import java.time.Duration;
 import java.util.ArrayList;

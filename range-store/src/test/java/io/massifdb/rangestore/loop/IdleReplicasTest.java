@@ -31,7 +31,7 @@ import io.massifdb.rangestore.ThreadTask;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.log.FileDisk;
-import io.massifdb.rangestore.replica.FirstState;
+import io.massifdb.rangestore.state.FirstState;
 import io.massifdb.testkit.SeededRandom;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -1,6 +1,8 @@
 package io.massifdb.rangestore.loop;
 
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.replication.ReplicaGroup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -4,6 +4,7 @@ import static io.massifdb.rangestore.loop.TestCluster.RANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

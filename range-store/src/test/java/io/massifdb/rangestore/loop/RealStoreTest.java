@@ -3,6 +3,8 @@ package io.massifdb.rangestore.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.replication.ReplicaGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

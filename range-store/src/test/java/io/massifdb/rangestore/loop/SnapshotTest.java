@@ -4,6 +4,9 @@ import static io.massifdb.rangestore.loop.TestCluster.RANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.rangestore.snapshot.InstallMark;
+import io.massifdb.rangestore.snapshot.SnapshotCodec;
+import io.massifdb.rangestore.snapshot.SnapshotPart;
 import io.massifdb.testkit.SimulatedDisk;
 import java.io.IOException;
 import java.time.Duration;

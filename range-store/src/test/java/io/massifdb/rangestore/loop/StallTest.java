@@ -4,6 +4,7 @@ import static io.massifdb.rangestore.loop.TestCluster.RANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -4,6 +4,7 @@ import static io.massifdb.rangestore.loop.TestCluster.RANGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.raft.Message;
+import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -7,6 +7,8 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
+import io.massifdb.rangestore.replication.ProposalOutcome;
+import io.massifdb.rangestore.replication.ReplicaGroup;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.Timeline;
@@ -19,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /** Stores in one thread over a simulated network, disk and engine. */
-final class TestCluster {
+public final class TestCluster {
   static final RangeId RANGE = new RangeId(1);
   static final Duration LONG = Duration.ofSeconds(30);
 
@@ -44,7 +46,7 @@ final class TestCluster {
   }
 
   /** A range with voters on the first {@code voters} nodes; replica id = node id. */
-  static RangeDescriptor descriptor(RangeId range, String from, String to, int... nodes) {
+  public static RangeDescriptor descriptor(RangeId range, String from, String to, int... nodes) {
     List<ReplicaDescriptor> replicas = new ArrayList<>();
     for (int node : nodes) {
       replicas.add(new ReplicaDescriptor(new NodeId(node), node, false));

@@ -15,6 +15,8 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Request.Upkeep.AnnounceCommit;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.rangestore.concurrency.TransactionPusher;
 import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
@@ -173,7 +175,7 @@ class AnnouncedCommitTest {
                     null,
                     List.of(request),
                     2_000),
-                Deadline.after(h.clock, Duration.ofSeconds(20)));
+                Deadline.in(h.clock, Duration.ofSeconds(20)));
     assertThat(result).isInstanceOf(BatchResult.Answers.class);
     return commands() - before;
   }

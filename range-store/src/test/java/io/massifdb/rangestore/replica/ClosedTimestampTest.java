@@ -9,6 +9,7 @@ import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.lease.ClosingTracker;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.time.Duration;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
+import io.massifdb.rangestore.state.Command;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -12,9 +12,9 @@ import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.rangestore.loop.RangeStateMachine;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
+import io.massifdb.rangestore.replication.RangeStateMachine;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.lease.RecentWrites;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import java.util.HashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.massifdb.server.command;
 
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.settings.MemberSettings;
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;

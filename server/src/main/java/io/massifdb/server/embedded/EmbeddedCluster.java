@@ -4,7 +4,7 @@ import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Locality;
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.Advertised;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;

@@ -4,9 +4,9 @@ import io.massifdb.cluster.metrics.MetricSource;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.rangestore.Store;
-import io.massifdb.rangestore.loop.RaftActivity;
-import io.massifdb.rangestore.loop.RaftActivity.Event;
 import io.massifdb.rangestore.loop.RaftStatus;
+import io.massifdb.rangestore.replication.RaftActivity;
+import io.massifdb.rangestore.replication.RaftActivity.Event;
 import java.util.Map;
 
 /** The Raft groups of a store and their snapshots. */

@@ -4,7 +4,7 @@ import io.massifdb.cluster.metrics.MetricSource;
 import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.Store;
-import io.massifdb.rangestore.loop.RaftActivity.Event;
+import io.massifdb.rangestore.replication.RaftActivity.Event;
 import java.util.List;
 
 /** The replicas of a store, summed: a series for each range would grow with the data. */

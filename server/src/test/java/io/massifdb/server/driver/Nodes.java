@@ -3,7 +3,7 @@ package io.massifdb.server.driver;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Locality;
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.Advertised;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;

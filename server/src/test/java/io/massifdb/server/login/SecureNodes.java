@@ -3,7 +3,7 @@ package io.massifdb.server.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.rpc.HostAndPort;
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;

@@ -25,7 +25,7 @@ import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.loop.StoredGroups;
-import io.massifdb.rangestore.replica.FirstState;
+import io.massifdb.rangestore.state.FirstState;
 import io.massifdb.server.seam.SystemClock;
 import java.io.IOException;
 import java.io.RandomAccessFile;

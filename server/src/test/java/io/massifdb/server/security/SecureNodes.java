@@ -8,7 +8,7 @@ import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.rpc.NettyTransport;
 import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.kvapi.seam.Transport.Channel;
-import io.massifdb.rangestore.loop.LeaseSettings;
+import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.Certificates;
 import io.massifdb.server.NodeConfiguration;
 import io.massifdb.server.NodeProcess;

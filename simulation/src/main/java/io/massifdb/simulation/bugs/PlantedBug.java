@@ -57,7 +57,7 @@ public enum PlantedBug {
       no("rangestore.loop.Group", "isRefusedVote")),
   NO_LEASE_CHECK_AFTER_READ(
       "the lease is not looked at again after a read",
-      yes("rangestore.replica.TenureKeeper", "holds")),
+      yes("rangestore.lease.TenureKeeper", "holds")),
 
   // ---- members
   NEW_VOTERS_ALONE(
@@ -65,7 +65,7 @@ public enum PlantedBug {
       without("raft.ProgressTracker", "quorumOf", "votersOutgoing", false)),
   LEASE_OF_NEW_VOTERS(
       "while voters change the new ones alone keep the lease",
-      without("rangestore.loop.LeaseTracker", "quorumNanos", "isJoint", false)),
+      without("rangestore.replication.LeaseTracker", "quorumNanos", "isJoint", false)),
   MERGE_NOT_CONFIRMED(
       "ranges are merged before the right one is frozen on every node",
       no("rangestore.replica.MergeExecution", "onEveryNode")),
@@ -79,19 +79,20 @@ public enum PlantedBug {
       without("txnlayer.oracle.TimestampOracle", "grant", "max", false)),
   NO_LOW_WATER_MARK(
       "a new leaseholder knows nothing of the reads before it",
-      no("rangestore.replica.TenureKeeper", "lowWaterMark")),
+      no("rangestore.lease.TenureKeeper", "lowWaterMark")),
   READS_NOT_REMEMBERED(
-      "reads do not enter the timestamp cache", no("rangestore.replica.TimestampCache", "add")),
+      "reads do not enter the timestamp cache", no("rangestore.lease.TimestampCache", "add")),
   CACHE_NOT_ASKED(
-      "writes do not ask the timestamp cache", yes("rangestore.replica.TimestampCache", "allows")),
+      "writes do not ask the timestamp cache", yes("rangestore.lease.TimestampCache", "allows")),
 
   // ---- evaluation
   WRITE_BELOW_NEWER_VERSION(
       "a write does not see that its row changed since it was read",
-      no("rangestore.replica.WriteEvaluation", "refusal")),
+      no("rangestore.evaluation.WriteEvaluation", "refusal")),
   NO_LATCHES(
       "latches do not exclude each other", no("rangestore.concurrency.LatchSpan", "conflictsWith")),
-  INTENTS_IGNORED("readers do not see intents", no("rangestore.replica.ReadEvaluation", "blocks")),
+  INTENTS_IGNORED(
+      "readers do not see intents", no("rangestore.evaluation.ReadEvaluation", "blocks")),
   SCAN_IGNORES_INTENTS(
       "scans do not see intents", no("rangestore.mvcc.MvccScan", "collectIntents")),
   ONE_PHASE_NOT_RECOGNISED(
@@ -99,38 +100,38 @@ public enum PlantedBug {
       no("rangestore.mvcc.MvccReader", "ownVersion")),
   COMMAND_OF_OLD_TERM(
       "commands apply whatever term and epoch they were evaluated in",
-      no("rangestore.replica.Applier", "refusal")),
+      no("rangestore.state.Applier", "refusal")),
   EPOCH_NOT_CHECKED(
       "requests for an old range descriptor are served",
       no("rangestore.replica.Replica", "mismatch")),
   EXPIRY_NOT_CHECKED(
       "commits go on after the schema lease has ended",
-      no("rangestore.replica.CommitEvaluation", "expired")),
+      no("rangestore.evaluation.CommitEvaluation", "expired")),
 
   COMMITTED_INTENT_LOST(
       "an intent of a committed transaction goes without leaving its value",
       without("rangestore.mvcc.MvccWriter", "resolve", "version", false)),
   FOREIGN_INTENT_TAKEN_OVER(
       "a write takes the intent of another transaction for its own",
-      without("rangestore.replica.WriteEvaluation", "plan", "isOf", true)),
+      without("rangestore.evaluation.WriteEvaluation", "plan", "isOf", true)),
   INTENTS_FORGOTTEN_AT_RESTART(
       "a replica that starts does not look for the intents that it has",
-      without("rangestore.replica.Applier", "load", "rebuild", false)),
+      without("rangestore.state.Applier", "load", "rebuild", false)),
   COMMIT_BENEATH_READERS(
       "a transaction commits beneath the readers that went past its intents",
-      no("rangestore.replica.CommitEvaluation", "floor")),
+      no("rangestore.evaluation.CommitEvaluation", "floor")),
   ENDED_TRANSACTION_COMMITS(
       "a commit does not look whether the transaction has ended",
-      no("rangestore.replica.CommitEvaluation", "settled")),
+      no("rangestore.evaluation.CommitEvaluation", "settled")),
   READS_ELSEWHERE_NOT_REFRESHED(
       "a one-phase commit moves although rows of other ranges were read",
-      without("rangestore.replica.CommitEvaluation", "onePhase", "readsElsewhere", false)),
+      without("rangestore.evaluation.CommitEvaluation", "onePhase", "readsElsewhere", false)),
   READS_OF_COLLECTED_VERSIONS(
       "reads below what was collected are answered",
-      no("rangestore.replica.Turn", "isBelowGcThreshold")),
+      no("rangestore.evaluation.Turn", "isBelowGcThreshold")),
   SNAPSHOT_OVER_OLD_STATE(
       "a snapshot does not take away what the replica had",
-      without("rangestore.loop.StagedSnapshot", "delete", "deleteRange", false)),
+      without("rangestore.snapshot.StagedSnapshot", "delete", "deleteRange", false)),
 
   // ---- long scans
   ROWS_LOST_AT_GUESSED_ENDS(
@@ -146,46 +147,50 @@ public enum PlantedBug {
       without("rangestore.mvcc.RowCache", "find", "isAfter", false)),
 
   // ---- transactions
-  NO_REFRESH("reads are not refreshed when a commit moves", yes("txnlayer.Refresher", "refresh")),
+  NO_REFRESH(
+      "reads are not refreshed when a commit moves",
+      yes("txnlayer.coordinator.Refresher", "refresh")),
   REFRESH_SEES_NOTHING(
       "a refresh overlooks versions of others",
       no("rangestore.mvcc.MvccReader", "hasForeignVersion")),
   REFRESH_SEES_NO_INTENTS(
       "a refresh overlooks intents of others",
-      no("rangestore.replica.ReadEvaluation", "foreignIntents")),
-  READ_SPANS_LOST("a transaction forgets what it read", no("txnlayer.ReadSpans", "add")),
+      no("rangestore.evaluation.ReadEvaluation", "foreignIntents")),
+  READ_SPANS_LOST("a transaction forgets what it read", no("txnlayer.footprint.ReadSpans", "add")),
   PARENT_NOT_LOOKED_FOR(
       "a commit that moves takes the rows that it refers to for present",
-      yes("txnlayer.Refresher", "areStillPresent")),
+      yes("txnlayer.coordinator.Refresher", "areStillPresent")),
   SCANNED_ROWS_NOT_GUARDED(
-      "a commit trusts the locks that a scan took", no("txnlayer.RangeScanCursor", "noteRow")),
+      "a commit trusts the locks that a scan took",
+      no("txnlayer.coordinator.RangeScanCursor", "noteRow")),
   SAVEPOINT_NOT_TRUNCATED(
-      "rolling back to a savepoint keeps the writes", no("txnlayer.WriteBuffer", "truncate")),
+      "rolling back to a savepoint keeps the writes",
+      no("txnlayer.footprint.WriteBuffer", "truncate")),
   OWN_WRITES_INVISIBLE(
-      "a transaction does not see what it wrote", no("txnlayer.WriteBuffer", "visible")),
+      "a transaction does not see what it wrote", no("txnlayer.footprint.WriteBuffer", "visible")),
   EVERYBODY_SILENT(
-      "live coordinators count as gone", yes("rangestore.replica.RecordLiveness", "isSilent")),
+      "live coordinators count as gone", yes("rangestore.lease.RecordLiveness", "isSilent")),
   STAGED_WITHOUT_BARRIER(
       "recovery does not keep a missing write from arriving later",
-      without("rangestore.replica.ReadEvaluation", "queryIntent", "add", false)),
+      without("rangestore.evaluation.ReadEvaluation", "queryIntent", "add", false)),
   NO_RECEIPT(
       "a writer resolves an announced intent and leaves no proof of it",
-      no("rangestore.replica.IntentEvaluation", "keepProof")),
+      no("rangestore.evaluation.IntentEvaluation", "keepProof")),
   ANNOUNCED_INTENT_OVERWRITTEN(
       "a writer replaces an announced intent without laying its version",
-      without("rangestore.replica.IntentEvaluation", "resolveAnnounced", "resolve", false)),
+      without("rangestore.evaluation.IntentEvaluation", "resolveAnnounced", "resolve", false)),
   RIDER_OF_LOST_COMMAND(
       "clean-up counts as done although its command was not applied",
       yes("rangestore.replica.Riders", "isApplied")),
   NOBODY_SILENT(
       "coordinators that are gone count as alive",
-      no("rangestore.replica.RecordLiveness", "isSilent")),
+      no("rangestore.lease.RecordLiveness", "isSilent")),
   DEADLOCK_NOT_SEEN(
       "who waits for each other waits on",
       no("txnlayer.deadlock.DeadlockDetector", "cycleThrough")),
   FLUSHED_WRITES_KEPT(
       "rolling back to a savepoint keeps what was written ahead of the commit",
-      no("txnlayer.WriteThrough", "trim")),
+      no("txnlayer.coordinator.WriteThrough", "trim")),
   LOCKS_NOT_CLEARED(
       "locks of an earlier tenure stay", no("rangestore.concurrency.LockTable", "clear")),
 
@@ -354,9 +359,9 @@ public enum PlantedBug {
 
     return switch (this) {
       case SCANNED_ROWS_NOT_GUARDED ->
-          "txnlayer.IsolationScenariosTest#f31RowsThatAScanLockedBehindAProgramAreValidated";
+          "txnlayer.coordinator.IsolationScenariosTest#f31RowsThatAScanLockedBehindAProgramAreValidated";
       case PARENT_NOT_LOOKED_FOR ->
-          "txnlayer.WriteThroughTest#aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves";
+          "txnlayer.coordinator.WriteThroughTest#aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves";
       case NO_RECEIPT -> announced + "aRecoveryCommitsAfterTheVersionsWereCollected";
       case ANNOUNCED_INTENT_OVERWRITTEN -> announced + "aWriterResolvesTheIntentInItsOwnCommand";
       case RIDER_OF_LOST_COMMAND -> announced + "aRiderOfALostCommandIsExecutedByItself";
@@ -373,7 +378,7 @@ public enum PlantedBug {
       case TERM_KEPT -> loops + "aFailedHandOverEndsTheTerm";
       case SNAPSHOT_OVER_OLD_STATE -> loops + "aNewReplicaIsAddedByASnapshotAndOneRemoved";
       case LEASE_OF_NEW_VOTERS ->
-          "rangestore.loop.LeaseTrackerTest#aJointConfigurationNeedsBothSides";
+          "rangestore.replication.LeaseTrackerTest#aJointConfigurationNeedsBothSides";
       case COMMIT_BENEATH_READERS -> rules + "r3ReaderPushesAPendingTransactionAndReadsBeneath";
       case NO_LEASE_CHECK_AFTER_READ -> rules + "r7WhoHasWaitedLooksAtTheLeaseAgain";
       case NO_LOW_WATER_MARK -> rules + "r7ANewLeaseDrawsItsLowWaterMark";

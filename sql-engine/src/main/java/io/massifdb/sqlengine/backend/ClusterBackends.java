@@ -2,9 +2,9 @@ package io.massifdb.sqlengine.backend;
 
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeStanding;
-import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;

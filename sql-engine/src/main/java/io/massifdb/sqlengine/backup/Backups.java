@@ -28,7 +28,7 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.massifdb.sqlengine.backup;
 
 import io.massifdb.ddl.backup.BackupSpec;
 import io.massifdb.ddl.backup.ExportPart;
-import io.massifdb.kvapi.changes.Change;
-import io.massifdb.kvapi.changes.ChangePage;
-import io.massifdb.kvapi.changes.ChangePosition;
-import io.massifdb.kvapi.changes.ChangeQuery;
+import io.massifdb.kvapi.Change;
+import io.massifdb.kvapi.ChangePage;
+import io.massifdb.kvapi.ChangePosition;
+import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.List;

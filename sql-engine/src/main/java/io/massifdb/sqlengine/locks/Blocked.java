@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.locks;
 
-import io.massifdb.kvapi.KeyLock;
+import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.locks;
 
-import io.massifdb.kvapi.KeyLock;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.sqlengine.backend.NodeQuestions;
 import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.backend.SessionReportCodec;

@@ -8,7 +8,7 @@ import io.massifdb.sqlengine.session.StatementErrors;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

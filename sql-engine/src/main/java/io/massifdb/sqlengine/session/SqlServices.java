@@ -26,7 +26,7 @@ import io.massifdb.sqlengine.statistics.TableSampler;
 import io.massifdb.sqlengine.telemetry.Telemetry;
 import io.massifdb.sqlengine.usage.NodeUsage;
 import io.massifdb.systemcatalog.state.SystemState;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 
 /** What all sessions of a node share. Immutable. */
 public record SqlServices(

@@ -24,7 +24,7 @@ import io.massifdb.planner.statistics.StatisticsSample;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -10,7 +10,7 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

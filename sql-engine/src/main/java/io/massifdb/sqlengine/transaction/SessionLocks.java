@@ -6,7 +6,7 @@ import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.expression.function.system.AdvisoryLocks;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
+import io.massifdb.txnlayer.ExportedSnapshot;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -5,9 +5,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.snapshots.ExportedSnapshot;
 
 /**
  * {@code pg_export_snapshot()} and SET TRANSACTION SNAPSHOT. An importer reads the past as under AS

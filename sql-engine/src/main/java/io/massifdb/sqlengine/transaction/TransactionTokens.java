@@ -4,8 +4,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.txnlayer.Fate;
-import io.massifdb.txnlayer.TransactionCoordinator;
 import io.massifdb.txnlayer.TransactionToken;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 
 /**
  * How a client gets the token of its transaction, and what it learns with it when the connection

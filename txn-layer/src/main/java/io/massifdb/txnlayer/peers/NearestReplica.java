@@ -6,6 +6,8 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.txnlayer.routing.PeerWatch;
+import io.massifdb.txnlayer.routing.ReplicaChoice;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

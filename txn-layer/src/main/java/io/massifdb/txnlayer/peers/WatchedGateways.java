@@ -4,10 +4,11 @@ import io.massifdb.kvapi.CoordinatorStanding;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.kvapi.ReclaimedLock;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.ReclaimedLock;
 import io.massifdb.kvapi.port.TransactionStatusSource;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import java.util.List;
 
 /** Also knows which gateways are lost, so that nobody waits long for what they hold. */

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.admission.Bundle;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.routing.Pieces.Piece;
 import java.util.ArrayList;
 import java.util.Comparator;

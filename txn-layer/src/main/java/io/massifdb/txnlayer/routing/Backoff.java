@@ -2,6 +2,7 @@ package io.massifdb.txnlayer.routing;
 
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.kvapi.task.Deadline;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;

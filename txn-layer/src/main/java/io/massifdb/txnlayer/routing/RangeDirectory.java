@@ -7,6 +7,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Deadline;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -19,6 +19,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.port.RangeClient;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;

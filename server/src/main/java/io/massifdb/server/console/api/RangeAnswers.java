@@ -8,7 +8,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.RangeLoad;
 import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.RangeEvent;
 import io.massifdb.server.console.history.RangeHistory;

@@ -3,7 +3,7 @@ package io.massifdb.server.console.history;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.RangeLoad;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.placement.SpanPlacements;
-import io.massifdb.rangestore.RangeLoad;
+import io.massifdb.rangestore.load.RangeLoad;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

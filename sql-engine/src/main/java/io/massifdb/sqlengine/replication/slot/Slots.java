@@ -16,7 +16,7 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.replication.Lsn;
 import io.massifdb.sqlengine.replication.ReplicationSettings;
 import io.massifdb.systemcatalog.state.SlotStatus;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

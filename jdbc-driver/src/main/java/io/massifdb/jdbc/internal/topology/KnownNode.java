@@ -1,0 +1,109 @@
+package io.massifdb.jdbc.internal.topology;
+
+import io.massifdb.jdbc.internal.url.HostAddress;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** What this process knows of one node. Guarded by its {@link Topology}. */
+public final class KnownNode {
+  /** Nodes learn of a change at different times; their reports must agree for so long. */
+  private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A login that follows a probe within this time needs no probe of its own. */
+  private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private static final long PAUSE_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long PAUSE_MAX_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+  /** Whether the advertised address leads to this node. */
+  enum Reach {
+    UNKNOWN,
+    REACHED,
+    FAILED
+  }
+
+  public final NodeName name;
+  final HostAddress address;
+
+  /** Its place in the row of nodes. Random, so that processes prefer different nodes. */
+  long rank = ThreadLocalRandom.current().nextLong();
+
+  String zone;
+  boolean up;
+  Reach reach = Reach.UNKNOWN;
+  boolean everReached;
+
+  /** A first connection has waited for the probe; no other will. */
+  boolean awaited;
+
+  /** Since when the reports have left it out. */
+  @Nullable Long missingNanos;
+
+  @Nullable NodeProbe probe;
+  private long upNanos;
+  private long reachedNanos;
+  private long nextProbeNanos;
+  private long pauseNanos = PAUSE_MIN_NANOS;
+
+  KnownNode(String cluster, ReportedNode report, long now) {
+    this.name = new NodeName(cluster, report.id());
+    this.address = report.address();
+    this.zone = report.zone();
+    this.up = report.up();
+    this.upNanos = now - SETTLE_NANOS;
+    this.nextProbeNanos = now;
+  }
+
+  void reported(ReportedNode report, long now) {
+    if (report.up() && !up) {
+      upNanos = now;
+      reach = Reach.UNKNOWN;
+      nextProbeNanos = now;
+      pauseNanos = PAUSE_MIN_NANOS;
+    }
+    up = report.up();
+    zone = report.zone();
+    missingNanos = null;
+  }
+
+  boolean isUsable(long now) {
+    return up && reach == Reach.REACHED && now - upNanos >= SETTLE_NANOS;
+  }
+
+  /** When nothing else answers. An address that never led here would only delay the error. */
+  boolean isWorthTrying() {
+    return everReached || (up && reach == Reach.UNKNOWN);
+  }
+
+  boolean isTrusted(long now) {
+    return up && reach == Reach.REACHED && now - reachedNanos < TRUST_NANOS;
+  }
+
+  boolean needsProbe(long now) {
+    return up && reach != Reach.REACHED && probe == null && now - nextProbeNanos >= 0;
+  }
+
+  void probing(NodeProbe started, long now) {
+    probe = started;
+    nextProbeNanos = now + pauseNanos;
+  }
+
+  void reached(long now) {
+    reach = Reach.REACHED;
+    everReached = true;
+    reachedNanos = now;
+    pauseNanos = PAUSE_MIN_NANOS;
+  }
+
+  /** A session has died here: somebody else may have the address by now. */
+  void distrust(long now) {
+    reachedNanos = now - TRUST_NANOS;
+  }
+
+  void failed(long now) {
+    reach = Reach.FAILED;
+    nextProbeNanos = now + pauseNanos;
+    pauseNanos = Math.min(2 * pauseNanos, PAUSE_MAX_NANOS);
+  }
+}

@@ -1,0 +1,168 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.Version;
+import io.massifdb.rangestore.services.RowFates;
+import io.massifdb.rangestore.services.StoreIntents;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a batch learnt about the transactions in its way, kept over its evaluations. Confined to the
+ * batch's thread.
+ */
+public final class Attempt {
+  private static final int DOUBTED_MAX = 4;
+
+  private final StoreIntents store;
+  private final Map<TransactionId, Timestamp> floors = new HashMap<>();
+  private final Set<Key> skipped = new HashSet<>();
+  private final Set<Key> awaited = new HashSet<>();
+
+  /** Kept here too, since the store may forget a fate between two looks at one intent. */
+  private final Map<TransactionId, Fate> fates = new HashMap<>();
+
+  /** ZERO for a transaction whose commit had not been announced when this evaluation looked. */
+  private final Map<TransactionId, Timestamp> announced = new HashMap<>();
+
+  private final Map<TransactionId, Integer> passed = new LinkedHashMap<>();
+
+  public Attempt(StoreIntents store) {
+    this.store = store;
+  }
+
+  /** The transaction will commit above {@code floor}: reads at or below it look beneath. */
+  public void pushed(TransactionId transaction, Timestamp floor) {
+    floors.merge(transaction, floor, Timestamp::max);
+  }
+
+  /** The transaction has ended. The whole store learns it. */
+  public void finished(TransactionId transaction, Fate fate) {
+    fates.putIfAbsent(transaction, fate);
+    store.finished().add(transaction, fate);
+  }
+
+  /** Null while the transaction is not known to have ended. */
+  public @Nullable Fate fate(TransactionId transaction) {
+    return fates.computeIfAbsent(transaction, store.finished()::find);
+  }
+
+  /**
+   * The timestamp at which the intent's gateway has announced its commit, or null. The answer holds
+   * for the whole evaluation.
+   */
+  @Nullable Timestamp announcedAt(Intent intent) {
+    Timestamp at = announced.computeIfAbsent(intent.transaction(), this::lookUpAnnouncement);
+    return intent.timestamp().isAfter(at) ? null : at;
+  }
+
+  private Timestamp lookUpAnnouncement(TransactionId transaction) {
+    Fate fate = store.announced().find(transaction);
+    return fate == null ? Timestamp.ZERO : Objects.requireNonNull(fate.committedAt());
+  }
+
+  /** Whether the commit was announced after this evaluation had looked. */
+  public boolean hasMissedAnnouncement(Intent intent) {
+    return announcedAt(intent) == null
+        && !intent.timestamp().isAfter(lookUpAnnouncement(intent.transaction()));
+  }
+
+  public void beginEvaluation() {
+    announced.clear();
+  }
+
+  /** The version that an intent stands for if its commit was announced; else null. */
+  public @Nullable Version announcedVersion(@Nullable Intent intent) {
+    Timestamp at = intent == null ? null : announcedAt(intent);
+    Intent.Provisional last = intent == null ? null : intent.newest();
+    return intent == null || at == null || last == null
+        ? null
+        : new Version(at, intent.transaction(), last.value());
+  }
+
+  public RowFates rowFates() {
+    return store.rowFates();
+  }
+
+  public void awaits(Key key) {
+    awaited.add(key);
+  }
+
+  boolean hasAwaited(Key key) {
+    return awaited.contains(key);
+  }
+
+  /** Leave this row out (SKIP LOCKED met a live intent). */
+  public void skip(Key key) {
+    skipped.add(key);
+  }
+
+  /**
+   * Whether SKIP LOCKED asks if the holders of KEY_SHARED still live. A child's commit is answered
+   * before its parent's lock is gone. Each inquiry costs an evaluation, so there are few.
+   */
+  public boolean doubtsKeyShares() {
+    return skipped.size() < DOUBTED_MAX;
+  }
+
+  boolean isSkipped(Key key) {
+    return skipped.contains(key);
+  }
+
+  /** Is it the intent of another transaction that has not ended, as far as the store knows? */
+  boolean isLive(Intent intent, @Nullable TransactionId reader) {
+    if (intent.isOf(reader) || announcedAt(intent) != null) {
+      return false;
+    }
+    if (fate(intent.transaction()) == null) {
+      return true;
+    }
+    passed.merge(intent.transaction(), 1, Integer::sum);
+    return false;
+  }
+
+  /** Must a read of another transaction at {@code at} wait for the intent, or push it? */
+  boolean hides(Intent intent, Timestamp at, @Nullable TransactionId reader) {
+    if (intent.timestamp().isAfter(at) || !isLive(intent, reader)) {
+      return false;
+    }
+    Timestamp floor = floors.get(intent.transaction());
+    return floor == null || floor.isBefore(at);
+  }
+
+  /**
+   * The timestamp of the version that resolving the intent will lay. Null if it will lay none, or
+   * if {@link #isLive} has not found its transaction finished.
+   */
+  @Nullable Timestamp committedAt(Intent intent) {
+    Fate fate = fates.get(intent.transaction());
+    Timestamp at = fate == null ? announcedAt(intent) : fate.committedAt();
+    return at == null || intent.timestamp().isAfter(at) ? null : at;
+  }
+
+  /** What a read at {@code at} sees of a foreign intent; null if it reads the version beneath. */
+  Intent.@Nullable Provisional committedValue(Intent intent, Timestamp at) {
+    Timestamp committed = committedAt(intent);
+    return committed == null || committed.isAfter(at) ? null : intent.newest();
+  }
+
+  /** Has the range resolve the finished transactions of which the batch passed many intents. */
+  public void settlePassed(BiConsumer<TransactionId, @Nullable Timestamp> settler) {
+    passed.forEach((transaction, intents) -> {
+      Fate fate = fates.get(transaction);
+      if (fate != null && intents > store.limits().many()) {
+        settler.accept(transaction, fate.committedAt());
+      }
+    });
+  }
+}

@@ -1,0 +1,223 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.MetaCounter;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.RowCache;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests in, answers and a write batch out (R8): evaluation happens once, on the leaseholder,
+ * under the latches of everything the batch touches. Pure but for the timestamp cache and the
+ * record liveness of the lease. A batch is atomic: when one request cannot be done, nothing of the
+ * batch is written.
+ */
+public final class Evaluator {
+  /** From this many requests on, a batch looks its versions up with one iterator. */
+  private static final int PROBED_MIN = 8;
+
+  /** A command repeats the intents that it extends, and must fit into a message. */
+  private static final long REWRITTEN_BYTES_MAX = 32 << 20;
+
+  private final ReadEvaluation reads;
+  private final WriteEvaluation writes = new WriteEvaluation();
+  private final PointWriteEvaluation pointWrites;
+  private final RecordEvaluation records = new RecordEvaluation();
+
+  public Evaluator(ScanEvaluator programs, RowCache cache, Clock clock) {
+    reads = new ReadEvaluation(programs, cache, clock);
+    pointWrites = new PointWriteEvaluation(programs);
+  }
+
+  /** The answers, or null when {@link Turn#conflict} is in the way. */
+  public @Nullable List<Answer> evaluate(Turn turn) {
+    List<Request> requests = turn.batch.requests();
+    KeySpan hull = requests.getFirst().span();
+    if (requests.size() < PROBED_MIN && hull.isPoint()) {
+      return evaluate(turn, requests);
+    }
+    for (Request request : requests) {
+      hull = hull.hull(request.span());
+    }
+    try (var _ = turn.reader.probe(hull)) {
+      return evaluate(turn, requests);
+    }
+  }
+
+  private @Nullable List<Answer> evaluate(Turn turn, List<Request> requests) {
+    Answer[] answers = new Answer[requests.size()];
+    List<PlannedWrite> planned = new ArrayList<>();
+    Request.EndTransaction end = null;
+    int endIndex = -1;
+    AnswerPage page = new AnswerPage();
+    long rewrittenBytes = 0;
+    for (int i = 0; i < answers.length; i++) {
+      Request request = requests.get(i);
+      if (request instanceof Request.PointWrite write) {
+        Answer answer = pointWrites.plan(turn, write, i, planned);
+        if (turn.conflict() != null) {
+          return null;
+        }
+        if (answer != null) {
+          answers[i] = answer;
+        }
+      } else if (WriteEvaluation.isWrite(request)) {
+        PlannedWrite write = writes.plan(turn, request, i);
+        if (write == null) {
+          return null;
+        }
+        planned.add(write);
+        Intent own = write.ownIntent();
+        rewrittenBytes += own == null ? 0 : own.valueBytes();
+        if (rewrittenBytes > REWRITTEN_BYTES_MAX) {
+          return Collections.nCopies(answers.length, tooLarge(turn));
+        }
+      } else if (request instanceof Request.EndTransaction endTransaction) {
+        end = endTransaction;
+        endIndex = i;
+      } else if ((request instanceof Request.Get || request instanceof Request.Scan)
+          && page.isFull()
+          && turn.batch.isReadOnly()) {
+        answers[i] = new Answer.Partial(request.span().start());
+      } else {
+        Answer answer = other(turn, request, i);
+        if (answer == null) {
+          return null;
+        }
+        page.add(answer);
+        answers[i] = answer;
+      }
+    }
+    if (turn.isDiscarded()) {
+      notDone(planned, answers, endIndex);
+    } else if (end != null) {
+      Answer answer = new CommitEvaluation(turn, end.anchor(), planned, answers).end(end.form());
+      if (answer == null) {
+        return null;
+      }
+      answers[endIndex] = answer;
+      if (turn.isDiscarded()) {
+        notDone(planned, answers, endIndex);
+      }
+    } else if (!planned.isEmpty()) {
+      WriteEvaluation.lay(turn, planned, anchor(turn), answers);
+    }
+    return List.copyOf(Arrays.asList(answers));
+  }
+
+  private static Answer tooLarge(Turn turn) {
+    return turn.refuse(
+        Answer.Reason.TOO_LARGE,
+        "the versions of a row that the transaction keeps for its savepoints and cursors exceed "
+            + REWRITTEN_BYTES_MAX
+            + " bytes");
+  }
+
+  private static Key anchor(Turn turn) {
+    Key anchor = turn.header().anchor();
+    if (anchor == null) {
+      throw new AssertionError("write without an anchor: " + turn.own());
+    }
+    return anchor;
+  }
+
+  /** Answers for what was not done because another request of the batch could not be. */
+  private static void notDone(List<PlannedWrite> planned, Answer[] answers, int endIndex) {
+    Answer rest = restOf(planned, endIndex < 0 ? null : answers[endIndex]);
+    for (PlannedWrite write : planned) {
+      answers[write.index()] =
+          switch (write.placement()) {
+            case PlannedWrite.Placement.There there -> new Answer.Placed(there.at());
+            case PlannedWrite.Placement.Ended ended -> ended.answer();
+            case PlannedWrite.Placement.Fits _, PlannedWrite.Placement.NeedsFresh _ -> rest;
+          };
+    }
+    if (endIndex >= 0 && answers[endIndex] == null) {
+      answers[endIndex] = rest;
+    }
+  }
+
+  /** Committed before, or perhaps: then that holds for the whole batch. Else nothing was done. */
+  private static Answer restOf(List<PlannedWrite> planned, @Nullable Answer end) {
+    List<Answer> ends = new ArrayList<>();
+    if (end != null) {
+      ends.add(end);
+    }
+    for (PlannedWrite write : planned) {
+      if (write.placement() instanceof PlannedWrite.Placement.Ended ended) {
+        ends.add(ended.answer());
+      }
+    }
+    for (Answer answer : ends) {
+      if (answer instanceof Answer.AlreadyCommitted) {
+        return answer;
+      }
+      if (answer instanceof Answer.Rewritten(Timestamp at, long _, byte[] _)) {
+        return new Answer.AlreadyCommitted(at);
+      }
+    }
+    for (Answer answer : ends) {
+      if (answer instanceof Answer.Unknown) {
+        return answer;
+      }
+    }
+    return new Answer.Refused(
+        Answer.Reason.CANCELLED, "not done: another request of the batch was refused");
+  }
+
+  private @Nullable Answer other(Turn turn, Request request, int index) {
+    return switch (request) {
+      case Request.Get get -> reads.get(turn, get, index);
+      case Request.Scan scan -> reads.scan(turn, scan, index);
+      case Request.Refresh refresh -> reads.refresh(turn, refresh);
+      case Request.QueryIntent query -> reads.queryIntent(turn, query);
+      case Request.MetaGet get -> reads.metaGet(turn, get);
+      case Request.MetaScan scan -> reads.metaScan(turn, scan);
+      case Request.MetaPut put -> metaPut(turn, put);
+      case Request.PushTransaction push -> records.push(turn, push);
+      case Request.RecoverTransaction recover -> records.recover(turn, recover);
+      case Request.HeartbeatTransaction heartbeat -> records.heartbeat(turn, heartbeat);
+      case Request.RemoveRecord remove -> records.remove(turn, remove);
+      case Request.ResolveIntent resolve -> IntentEvaluation.resolve(turn, resolve);
+      case Request.TrimIntents trim -> IntentEvaluation.trim(turn, trim);
+      // The locks are dropped by the replica when the batch is done.
+      case Request.ReleaseLocks _ -> new Answer.Done();
+      case Request.Put _,
+          Request.ConditionalPut _,
+          Request.Delete _,
+          Request.Lock _,
+          Request.PointWrite _,
+          Request.EndTransaction _,
+          Request.Split _,
+          Request.Merge _,
+          Request.TransferLease _,
+          Request.Upkeep _ ->
+          throw new AssertionError("evaluated elsewhere: " + request);
+    };
+  }
+
+  private static Answer metaPut(Turn turn, Request.MetaPut put) {
+    byte[] present = turn.reader.meta(put.key());
+    if (!Arrays.equals(present, put.expected())) {
+      MetaCounter counter = put.counter();
+      byte[] moved = counter == null || present == null ? null : counter.apply(put, present);
+      if (moved == null) {
+        return turn.discard(new Answer.MetaConflict(present));
+      }
+      turn.writer.meta(put.key(), moved);
+      return new Answer.Value(present, Timestamp.ZERO);
+    }
+    turn.writer.meta(put.key(), put.value());
+    return new Answer.Done();
+  }
+}

@@ -1,0 +1,132 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.IntentCursor;
+import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.mvcc.TransactionRecord;
+import io.massifdb.rangestore.mvcc.Version;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves and trims the intents of a span. One batch does one page, and answers {@link
+ * Answer.Partial} for the rest.
+ */
+public final class IntentEvaluation {
+  private IntentEvaluation() {}
+
+  public static Answer resolve(Turn turn, Request.ResolveIntent resolve) {
+    BiConsumer<Key, Intent> resolution =
+        (key, intent) ->
+            turn.writer.resolve(
+                key,
+                intent,
+                resolve.committedAt(),
+                () -> turn.reader.newestAtOrBelow(key, intent.timestamp()));
+    if (!resolve.span().isPoint()) {
+      turn.attempt.finished(resolve.transaction(), new Fate(resolve.committedAt()));
+      return forEachIntent(turn, resolve.span(), resolve.transaction(), resolution);
+    }
+    Key key = resolve.span().start();
+    if (isPageFull(turn)) {
+      return new Answer.Partial(key);
+    }
+    Intent intent = turn.reader.intent(key);
+    if (intent == null || !intent.isOf(resolve.transaction())) {
+      return removeReceipt(turn, resolve);
+    }
+    turn.page.spend(key.length() + intent.valueBytes());
+    resolution.accept(key, intent);
+    return new Answer.Done();
+  }
+
+  private static boolean isPageFull(Turn turn) {
+    return turn.page.isSpent() || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES;
+  }
+
+  /** Whether the one key of the request still has the intent. */
+  public static boolean hasIntent(Turn turn, Request.ResolveIntent resolve) {
+    Intent intent = turn.reader.intent(resolve.span().start());
+    return intent != null && intent.isOf(resolve.transaction());
+  }
+
+  /**
+   * Only who has seen the record COMMITTED asks for a resolution, so no recovery needs the receipt
+   * any more.
+   */
+  public static Answer removeReceipt(Turn turn, Request.ResolveIntent resolve) {
+    Key key = resolve.span().start();
+    if (turn.reader.hasReceipt(key, resolve.transaction())) {
+      turn.writer.removeRecord(key, resolve.transaction());
+    }
+    return new Answer.Done();
+  }
+
+  /**
+   * Makes room for a write: a foreign intent whose commit was announced becomes a version in the
+   * writer's own command. Returns that version, or null if the intent stays.
+   */
+  static @Nullable Version resolveAnnounced(Turn turn, Key key, @Nullable Intent intent) {
+    if (intent == null
+        || intent.isOf(turn.own())
+        || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES) {
+      return null;
+    }
+    Version version = turn.attempt.announcedVersion(intent);
+    if (version != null) {
+      turn.writer.resolve(key, intent, version.timestamp(), () -> null);
+      keepProof(turn, key, intent);
+    }
+    return version;
+  }
+
+  /**
+   * The record may still say STAGING, and garbage collection may remove the version. A recovery
+   * would then miss the write, and abort a commit that was acknowledged.
+   */
+  private static void keepProof(Turn turn, Key key, Intent intent) {
+    if (!key.equals(intent.anchor())) {
+      turn.writer.receipt(key, intent.transaction());
+    } else if (turn.reader.record(key, intent.transaction())
+        instanceof TransactionRecord.Staging staging) {
+      // The record needs no latch: others can only write the same, and it is not removed while this
+      // intent is there.
+      turn.writer.record(key, intent.transaction(), CommitEvaluation.committed(staging));
+    }
+  }
+
+  static Answer trim(Turn turn, Request.TrimIntents trim) {
+    return forEachIntent(
+        turn,
+        trim.span(),
+        turn.own(),
+        (key, intent) -> {
+          if (intent.floor() < trim.upTo()) {
+            turn.writer.intent(key, intent.trimmed(trim.above(), trim.upTo()));
+          }
+        });
+  }
+
+  private static Answer forEachIntent(
+      Turn turn, KeySpan span, TransactionId owner, BiConsumer<Key, Intent> action) {
+    try (IntentCursor cursor = turn.reader.intentsIn(span)) {
+      while (cursor.advance()) {
+        if (isPageFull(turn)) {
+          return new Answer.Partial(cursor.key());
+        }
+        turn.page.spend(cursor.bytes());
+        Intent intent = cursor.intent();
+        if (intent.isOf(owner)) {
+          action.accept(cursor.key(), intent);
+        }
+      }
+    }
+    return new Answer.Done();
+  }
+}

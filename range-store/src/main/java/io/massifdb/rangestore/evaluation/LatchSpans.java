@@ -1,0 +1,78 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.BatchRequest;
+import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.mvcc.LocalKeys;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Which latches a batch takes: everything that its evaluation reads or writes. */
+public final class LatchSpans {
+  private LatchSpans() {}
+
+  public static List<LatchSpan> of(BatchRequest batch) {
+    List<LatchSpan> spans = new ArrayList<>(batch.requests().size() + 1);
+    boolean releasesLocks = false;
+    for (Request request : batch.requests()) {
+      add(batch, request, spans);
+      releasesLocks |= request instanceof Request.ReleaseLocks;
+    }
+    if (releasesLocks) {
+      spans.add(ofLockRelease(batch.range()));
+    }
+    return spans;
+  }
+
+  /** Locks that are being handed over must not be released: they would stay held at the heir. */
+  public static LatchSpan ofLockRelease(RangeId range) {
+    return LatchSpan.read(KeySpan.of(LocalKeys.leftLocks(range)));
+  }
+
+  private static void add(BatchRequest batch, Request request, List<LatchSpan> spans) {
+    TransactionHeader transaction = batch.transaction();
+    switch (request) {
+      case Request.Get _,
+          Request.Refresh _,
+          Request.QueryIntent _,
+          Request.MetaGet _,
+          Request.MetaScan _ ->
+          spans.add(LatchSpan.read(request.span()));
+      case Request.Scan scan -> scan.guarded().forEach(span -> spans.add(LatchSpan.read(span)));
+      case Request.Put _,
+          Request.ConditionalPut _,
+          Request.Delete _,
+          Request.Lock _,
+          Request.PointWrite _,
+          Request.ResolveIntent _,
+          Request.TrimIntents _,
+          Request.MetaPut _ ->
+          spans.add(LatchSpan.write(request.span()));
+      case Request.EndTransaction end -> {
+        if (transaction != null) {
+          spans.add(LatchSpan.write(LocalKeys.record(end.anchor(), transaction.id())));
+        }
+        if (end.form() instanceof CommitForm.OnePhase form && !form.readsElsewhere()) {
+          form.reads().forEach(read -> spans.add(LatchSpan.read(read)));
+        }
+      }
+      case Request.PushTransaction push ->
+          spans.add(LatchSpan.write(LocalKeys.record(push.anchor(), push.pushee())));
+      case Request.RecoverTransaction recover ->
+          spans.add(LatchSpan.write(LocalKeys.record(recover.anchor(), recover.transaction())));
+      case Request.RemoveRecord remove ->
+          spans.add(LatchSpan.write(LocalKeys.record(remove.anchor(), remove.transaction())));
+      case Request.HeartbeatTransaction heartbeat -> {
+        Key record = LocalKeys.record(heartbeat.anchor(), heartbeat.transaction());
+        spans.add(LatchSpan.read(KeySpan.of(record)));
+      }
+      case Request.ReleaseLocks _ -> {} // one latch for all of the batch
+      case Request.Split _, Request.Merge _, Request.TransferLease _, Request.Upkeep _ -> {}
+    }
+  }
+}

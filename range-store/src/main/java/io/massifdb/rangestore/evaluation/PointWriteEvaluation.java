@@ -1,0 +1,215 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.kvapi.port.ScanEvaluator.RowChange;
+import io.massifdb.rangestore.evaluation.PlannedWrite.Placement;
+import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.mvcc.Version;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A row rewritten by a program where it lies. Under the latches the newest version is the newest
+ * for S, when the write fits there, and for the fresh F otherwise: so the new row is computed
+ * before it is known which of the two it will be, and there is nothing to refresh.
+ *
+ * <p>A repeated request finds the version that the first one wrote (R9) and runs the program again
+ * over the version beneath it: the answer is the first one's. A request that wrote nothing leaves
+ * no version; it raises the floor of the record that it does not have, and a copy that comes later,
+ * to this lease or to a later one, finds the floor at or above its begin and is refused: the row
+ * may look different by then.
+ */
+final class PointWriteEvaluation {
+  /** A larger row or output is left to the gateway, which enforces the limit on rows. */
+  private static final long RESULT_BYTES_MAX = 3_400_000;
+
+  private final ScanEvaluator programs;
+
+  PointWriteEvaluation(ScanEvaluator programs) {
+    this.programs = programs;
+  }
+
+  /**
+   * Adds to {@code planned} what is to be written or keeps it from being; the answer when the row
+   * stays as it is. Null with a conflict, or when something was planned.
+   */
+  @Nullable Answer plan(
+      Turn turn, Request.PointWrite write, int index, List<PlannedWrite> planned) {
+    Key key = write.key();
+    Intent intent = turn.reader.intent(key);
+    if (write.ofSnapshot()) {
+      Answer missed = missed(turn, write, intent);
+      if (missed != null && turn.isDiscarded()) {
+        planned.add(
+            new PlannedWrite(index, key, write.sequence(), null, new Placement.Ended(missed)));
+        return null;
+      }
+      if (missed != null || turn.conflict() != null) {
+        return missed;
+      }
+    }
+    Version resolved = IntentEvaluation.resolveAnnounced(turn, key, intent);
+    if (resolved != null) {
+      intent = null;
+    } else if (intent != null && !intent.isOf(turn.own())) {
+      return turn.conflict(Turn.Conflict.ofWrite(key, intent));
+    }
+    if (write.ofSnapshot() && turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
+      return turn.conflict(Turn.Conflict.ofWrite(Map.of()));
+    }
+    Version newest = resolved != null ? resolved : turn.reader.newest(key);
+    turn.writer.foundNewest(key, newest);
+    Answer ended =
+        intent != null
+            ? turn.refuse(Answer.Reason.INVALID, "a write program over an own intent")
+            : ended(turn, write, newest);
+    if (ended != null) {
+      planned.add(new PlannedWrite(index, key, write.sequence(), null, new Placement.Ended(ended)));
+      return null;
+    }
+    RowChange change;
+    try {
+      change = run(write, newest);
+    } catch (ScanEvaluator.ProgramFailure failure) {
+      noteRead(turn, key, newest);
+      Answer failed = turn.discard(new Answer.ProgramFailed(failure.error()));
+      planned.add(
+          new PlannedWrite(index, key, write.sequence(), null, new Placement.Ended(failed)));
+      return null;
+    }
+    if (!change.writes()) {
+      return new Answer.Rewritten(noteRead(turn, key, newest), 0, change.output());
+    }
+    if (change.value() == null) {
+      turn.deletedByProgram = key;
+      turn.attempt.rowFates().note(key, turn.own(), RowFate.Gone.DELETED);
+    }
+    planned.add(
+        new PlannedWrite(
+            index,
+            key,
+            write.sequence(),
+            change.value(),
+            WriteEvaluation.place(turn, key, null, newest),
+            change.output()));
+    return null;
+  }
+
+  /** The answer if others are at work on the key, but no row of the snapshot is left to change. */
+  private @Nullable Answer missed(Turn turn, Request.PointWrite write, @Nullable Intent intent) {
+    Key key = write.key();
+    Timestamp at = turn.readTimestamp();
+    Version newest = turn.reader.newest(key);
+    if (intent == null
+        && (newest == null || !newest.timestamp().isAfter(at))
+        && !turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
+      return null;
+    }
+    Departure departure = turn.departure(key, newest, intent);
+    if (departure == null && wouldWrite(write, valueAt(turn, key, intent))) {
+      return null;
+    }
+    if (intent != null && turn.attempt.hides(intent, at, turn.own())) {
+      return turn.conflict(Turn.Conflict.ofRead(Map.of(key, intent), at, WaitPolicy.WAIT));
+    }
+    // The intent may have turned out to be committed just now.
+    boolean matched = wouldWrite(write, valueAt(turn, key, intent));
+    if (departure == null && matched) {
+      return null;
+    }
+    Answer ended = ended(turn, write, newest);
+    if (ended != null) {
+      return ended;
+    }
+    Answer none = new Answer.Rewritten(noteRead(turn, key, null), 0, RowChange.NONE.output());
+    return matched && departure != null && departure.fate() == RowFate.Gone.TO_OTHER_PARTITION
+        ? turn.discard(new Answer.Outdated(departure))
+        : none;
+  }
+
+  private static byte @Nullable [] valueAt(Turn turn, Key key, @Nullable Intent intent) {
+    return ReadEvaluation.valueAt(
+            turn, intent, () -> turn.reader.newestAtOrBelow(key, turn.readTimestamp()))
+        .value();
+  }
+
+  private boolean wouldWrite(Request.PointWrite write, byte @Nullable [] value) {
+    try {
+      return value != null && programs.change(write.program(), write.key().bytes(), value).writes();
+    } catch (ScanEvaluator.ProgramFailure _) {
+      return true; // The run over the newest version decides.
+    }
+  }
+
+  private RowChange run(Request.PointWrite write, @Nullable Version over) {
+    RowChange change =
+        programs.change(write.program(), write.key().bytes(), over == null ? null : over.value());
+    byte[] value = change.value();
+    long rowBytes = value == null ? 0 : (long) write.key().length() + value.length;
+    if (Math.max(rowBytes, change.output().length) > RESULT_BYTES_MAX) {
+      throw new ScanEvaluator.ProgramFailure(new byte[0], "the result is too large");
+    }
+    return change;
+  }
+
+  /** The answers that end it before the program runs; null: go on. */
+  private @Nullable Answer ended(Turn turn, Request.PointWrite write, @Nullable Version newest) {
+    Timestamp begin = turn.own().begin();
+    if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
+      Timestamp committed = turn.reader.ownVersion(write.key(), turn.own());
+      if (committed != null) {
+        return turn.discard(again(turn, write, committed));
+      }
+    }
+    Answer tooOld = WriteEvaluation.tooOld(turn);
+    if (tooOld != null) {
+      return tooOld;
+    }
+    return turn.tenure.cache().floor(recordKey(turn, write.key())).compareTo(begin) >= 0
+        ? turn.refuse(Answer.Reason.ABORTED, "answered before, or the lease has changed since")
+        : null;
+  }
+
+  private static Key recordKey(Turn turn, Key anchor) {
+    return LocalKeys.record(anchor, turn.own());
+  }
+
+  /** What was answered when it was done. */
+  private Answer again(Turn turn, Request.PointWrite write, Timestamp committed) {
+    Version beneath =
+        turn.reader.newestAtOrBelow(write.key(), new Timestamp(committed.value() - 1));
+    try {
+      RowChange change = run(write, beneath);
+      if (change.writes()) {
+        return new Answer.Rewritten(committed, 1, change.output());
+      }
+    } catch (ScanEvaluator.ProgramFailure _) {
+      // Below: it did not fail the first time.
+    }
+    return new Answer.Unknown("the row that a repeated request rewrote is not there any more");
+  }
+
+  /**
+   * The row was read and stays: at S if that shows the newest version, else at F, which shows
+   * everything.
+   */
+  private static Timestamp noteRead(Turn turn, Key key, @Nullable Version newest) {
+    Timestamp wanted = turn.readTimestamp();
+    Timestamp at =
+        newest == null || !newest.timestamp().isAfter(wanted) ? wanted : turn.fresh.draw();
+    turn.tenure.cache().add(KeySpan.of(key), at, turn.own());
+    turn.tenure.cache().add(KeySpan.of(recordKey(turn, key)), turn.own().begin(), null);
+    return at;
+  }
+}

@@ -1,0 +1,491 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockCondition;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.EngineIterator;
+import io.massifdb.rangestore.mvcc.CachedScan;
+import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.IntentCursor;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.mvcc.MvccScan;
+import io.massifdb.rangestore.mvcc.RowCache;
+import io.massifdb.rangestore.mvcc.Version;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads (R3), refreshes (R5), the barrier of recovery (R10) and unversioned reads. What was read is
+ * noted in the timestamp cache before the answer exists, so under the latch and before it leaves.
+ */
+public final class ReadEvaluation {
+  private final ScanEvaluator programs;
+  private final RowCache cache;
+  private final Clock clock;
+
+  ReadEvaluation(ScanEvaluator programs, RowCache cache, Clock clock) {
+    this.clock = clock;
+    this.programs = programs;
+    this.cache = cache;
+  }
+
+  @Nullable Answer get(Turn turn, Request.Get get, int index) {
+    Key key = get.key();
+    Timestamp at = turn.readTimestamp();
+    boolean locks = get.lock() != LockStrength.NONE;
+    if (locks && get.waitPolicy() == WaitPolicy.SKIP_LOCKED && isLeftOut(turn, key, get.lock())) {
+      return new Answer.Value(null, Timestamp.ZERO);
+    }
+    Intent intent = turn.reader.intent(key);
+    Turn.Conflict inTheWay = intent == null ? null : conflict(turn, get, intent);
+    Version newest = locks ? turn.reader.newest(key) : null;
+    boolean follows = get.condition() == LockCondition.IF_SAME_ROW;
+    Departure departure = follows ? turn.departure(key, newest, intent) : null;
+    if (departure != null && isPresent(turn.reader, key, at)) {
+      return new Answer.Outdated(departure);
+    }
+    if (inTheWay != null) {
+      return turn.conflict(inTheWay);
+    }
+    // Mostly there is nothing newer than S: then one look serves the lock and the value.
+    boolean isSeen = locks && (newest == null || !newest.timestamp().isAfter(at));
+    Answer.Value value =
+        valueAt(turn, intent, () -> isSeen ? newest : turn.reader.newestAtOrBelow(key, at));
+    turn.tenure.cache().add(KeySpan.of(key), at, turn.own());
+    if (turn.isBelowGcThreshold(at)) {
+      return tooOld(turn, at);
+    }
+    boolean present = value.value() != null;
+    if (locks && get.condition() == LockCondition.IF_ABSENT) {
+      LockStrength lock = present ? LockStrength.KEY_SHARED : get.lock();
+      Turn.LockWish wish =
+          new Turn.LockWish(
+              key,
+              lock,
+              get.waitPolicy(),
+              index,
+              newerWriter(turn, newest, intent, lock == LockStrength.KEY_SHARED),
+              false);
+      turn.wishes.add(present || wish.newerWriter() != null ? wish.onlyWaiting() : wish);
+    } else if (locks && get.condition().locks(present)) {
+      TransactionId newer =
+          newerWriter(turn, newest, intent, admitsUpdates(turn, key, get.lock(), follows));
+      turn.wishes.add(new Turn.LockWish(key, get.lock(), get.waitPolicy(), index, newer, false));
+    }
+    return value;
+  }
+
+  /** A lock on the key that had to wait met an update that may have changed a unique key. */
+  private static boolean admitsUpdates(Turn turn, Key key, LockStrength lock, boolean follows) {
+    return lock == LockStrength.KEY_SHARED && !(follows && turn.attempt.hasAwaited(key));
+  }
+
+  /** Whether the key has a committed row at the timestamp. */
+  public static boolean isPresent(MvccReader reader, Key key, Timestamp at) {
+    Version version = reader.newestAtOrBelow(key, at);
+    return version != null && version.value() != null;
+  }
+
+  static Answer.Value valueAt(
+      Turn turn, @Nullable Intent intent, Supplier<@Nullable Version> committed) {
+    if (intent != null && intent.isOf(turn.own())) {
+      Intent.Provisional visible = intent.visible(turn.header().readSequence());
+      if (visible != null) {
+        byte[] own = visible.value();
+        return new Answer.Value(own, own == null ? Timestamp.ZERO : intent.timestamp());
+      }
+    }
+    Intent.Provisional passed =
+        intent == null ? null : turn.attempt.committedValue(intent, turn.readTimestamp());
+    if (intent != null && passed != null) {
+      Timestamp at = passed.value() == null ? null : turn.attempt.committedAt(intent);
+      return new Answer.Value(passed.value(), at == null ? Timestamp.ZERO : at);
+    }
+    Version version = committed.get();
+    byte[] value = version == null ? null : version.value();
+    return new Answer.Value(
+        value, version == null || value == null ? Timestamp.ZERO : version.timestamp());
+  }
+
+  @Nullable Answer scan(Turn turn, Request.Scan scan, int index) {
+    Timestamp at = turn.readTimestamp();
+    boolean locks = scan.lock() != LockStrength.NONE;
+    Predicate<Key> skipped =
+        scan.waitPolicy() == WaitPolicy.SKIP_LOCKED
+            ? key -> isLeftOut(turn, key, scan.lock())
+            : _ -> false;
+    MvccScan.Spec spec =
+        new MvccScan.Spec(
+            scan.spans(),
+            scan.reverse(),
+            at,
+            turn.own(),
+            turn.header().readSequence(),
+            scan.overlay(),
+            (key, intent) -> blocks(turn, intent, lockAt(turn, scan, key, intent)),
+            intent -> turn.attempt.committedValue(intent, at),
+            skipped);
+    ScanOutput output = ScanOutput.of(scan, programs, clock::monotonicNanos);
+    MvccScan prepared = turn.reader.prepare(spec, isLong(turn, scan));
+    MvccScan.Outcome outcome;
+    try {
+      outcome =
+          isLong(turn, scan) && prepared.conflicts().isEmpty()
+              ? scanSnapshot(turn, scan, prepared, output)
+              : prepared.run(output);
+    } catch (ScanEvaluator.ProgramFailure failure) {
+      note(turn, scan, null);
+      return turn.discard(new Answer.ProgramFailed(failure.error()));
+    }
+    if (!outcome.conflicts().isEmpty()) {
+      return turn.conflict(conflict(turn, scan, outcome.conflicts()));
+    }
+    note(turn, scan, outcome.resume());
+    if (turn.isBelowGcThreshold(at)) {
+      return tooOld(turn, at);
+    }
+    List<Departure> departures = new ArrayList<>();
+    boolean outdated = locks && wishRows(turn, scan, index, output.matchedKeys(), departures);
+    try {
+      // Rows are computed in batches: the last one fails only here.
+      Answer answer = output.answer(outcome.resume());
+      return outdated
+          ? new Answer.Outdated(
+              List.copyOf(output.matchedKeys()),
+              departures,
+              answer instanceof Answer.Output page ? page.visited() : 0,
+              outcome.resume())
+          : answer;
+    } catch (ScanEvaluator.ProgramFailure failure) {
+      return turn.discard(new Answer.ProgramFailed(failure.error()));
+    }
+  }
+
+  /**
+   * The lock that a scan wants at a key with a foreign intent. It passes a row that it does not
+   * select as a plain read does, or it would wait for every large transaction in its span.
+   */
+  private LockStrength lockAt(Turn turn, Request.Scan scan, Key key, Intent intent) {
+    boolean wouldWait =
+        scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
+            && scan.lock() != LockStrength.SPECULATIVE
+            && waitsFor(intent, scan.lock())
+            && turn.attempt.isLive(intent, turn.own());
+    return wouldWait && !maySelect(turn, scan, key) ? LockStrength.NONE : scan.lock();
+  }
+
+  private boolean maySelect(Turn turn, Request.Scan scan, Key key) {
+    if (Collections.binarySearch(
+            scan.overlay(), new KeyValue(key, null), Comparator.comparing(KeyValue::key))
+        >= 0) {
+      return true;
+    }
+    Version version = turn.reader.newestAtOrBelow(key, turn.readTimestamp());
+    byte[] value = version == null ? null : version.value();
+    byte[] program = scan.program();
+    try {
+      return value != null
+          && (program == null || programs.begin(program, 1, true).accept(key.bytes(), value));
+    } catch (ScanEvaluator.ProgramFailure _) {
+      // The scan reports the failure if it gets as far as this row.
+      return true;
+    }
+  }
+
+  /** Asks for the locks of a scan. Returns whether it follows rows, and one has changed. */
+  private static boolean wishRows(
+      Turn turn, Request.Scan scan, int index, List<Key> rows, List<Departure> departures) {
+    boolean follows = scan.followsRows();
+    boolean changed = false;
+    for (Key key : rows) {
+      Version newest = turn.reader.newest(key);
+      Intent intent = turn.reader.intent(key);
+      Departure departure = follows ? turn.departure(key, newest, intent) : null;
+      if (departure != null) {
+        departures.add(departure);
+        continue;
+      }
+      TransactionId newer =
+          newerWriter(turn, newest, intent, admitsUpdates(turn, key, scan.lock(), follows));
+      changed |= newer != null;
+      turn.wishes.add(
+          new Turn.LockWish(
+              key, scan.lock(), scan.waitPolicy(), index, follows ? null : newer, false));
+    }
+    return follows && (changed || !departures.isEmpty());
+  }
+
+  /** May look through the whole range: writers should not wait for it. */
+  private static boolean isLong(Turn turn, Request.Scan scan) {
+    return turn.batch.requests().size() == 1
+        && scan.lock() == LockStrength.NONE
+        && scan.rowLimit() == 0
+        && (scan.program() != null || scan.byteLimit() == 0)
+        && !scan.span().isPoint();
+  }
+
+  /**
+   * Intents, snapshot and cache are dealt with under the latches; from then on writes in the span
+   * go above S, and the versions at or below it stay as they are in the snapshot.
+   */
+  private MvccScan.Outcome scanSnapshot(
+      Turn turn, Request.Scan scan, MvccScan prepared, ScanOutput output) {
+    try (RowCache.Filling filling = cache.begin(scan.span());
+        Engine.Snapshot snapshot = turn.longRead().snapshot()) {
+      note(turn, scan, null);
+      turn.longRead().releaseLatches();
+      MvccReader versions = turn.reader.over(snapshot, filling);
+      return output instanceof CachedScan.Rows rows && usesRowCache(scan)
+          ? prepared.run(versions, cache, filling, rows)
+          : prepared.run(versions, output);
+    }
+  }
+
+  /**
+   * Background work reads a table once, and would only fill the heap. A scan that skips rows must
+   * look at each of them.
+   */
+  private boolean usesRowCache(Request.Scan scan) {
+    Priority priority = Work.priority();
+    return !cache.isOff()
+        && scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
+        && (priority == null || !priority.background());
+  }
+
+  /** Notes what was read up to where the scan goes on. */
+  private static void note(Turn turn, Request.Scan scan, @Nullable Key resume) {
+    KeySpan covered = covered(scan, resume);
+    for (KeySpan span : scan.guarded()) {
+      KeySpan read = span.intersect(covered);
+      if (read != null) {
+        turn.tenure.cache().add(read, turn.readTimestamp(), turn.own());
+      }
+    }
+  }
+
+  private static KeySpan covered(Request.Scan scan, @Nullable Key resume) {
+    if (resume == null) {
+      return scan.span();
+    }
+    return scan.reverse()
+        ? new KeySpan(resume, scan.span().end())
+        : new KeySpan(scan.span().start(), resume);
+  }
+
+  /** A locking read wants the newest state: intents above S are in its way too. */
+  private static boolean blocks(Turn turn, Intent intent, LockStrength lock) {
+    return waitsFor(intent, lock)
+        ? turn.attempt.isLive(intent, turn.own())
+        : turn.attempt.hides(intent, turn.readTimestamp(), turn.own());
+  }
+
+  private static Turn.@Nullable Conflict conflict(Turn turn, Request.Get get, Intent intent) {
+    boolean passes =
+        !get.condition().locks(false) && !isPresent(turn.reader, get.key(), turn.readTimestamp());
+    LockStrength lock = passes ? LockStrength.NONE : get.lock();
+    return blocks(turn, intent, lock)
+        ? conflict(
+            turn, Map.of(get.key(), intent), lock, passes ? WaitPolicy.WAIT : get.waitPolicy())
+        : null;
+  }
+
+  private Turn.Conflict conflict(Turn turn, Request.Scan scan, Map<Key, Intent> intents) {
+    // The first intent decides how to wait, since the scan may reach its limit before the others.
+    Map.Entry<Key, Intent> first = intents.entrySet().iterator().next();
+    LockStrength lock = lockAt(turn, scan, first.getKey(), first.getValue());
+    Map<Key, Intent> alike = new LinkedHashMap<>(intents);
+    alike
+        .entrySet()
+        .removeIf(it ->
+            !it.getKey().equals(first.getKey())
+                && lockAt(turn, scan, it.getKey(), it.getValue()) != lock);
+    return conflict(turn, alike, lock, lock == scan.lock() ? scan.waitPolicy() : WaitPolicy.WAIT);
+  }
+
+  private static Turn.Conflict conflict(
+      Turn turn, Map<Key, Intent> intents, LockStrength lock, WaitPolicy waitPolicy) {
+    Map<Key, Intent> awaited = new LinkedHashMap<>(intents);
+    awaited.values().removeIf(intent -> !waitsFor(intent, lock));
+    if (!awaited.isEmpty()) {
+      return Turn.Conflict.ofLock(awaited, lock, waitPolicy);
+    }
+    return Turn.Conflict.ofRead(
+        intents, turn.readTimestamp(), lock == LockStrength.NONE ? waitPolicy : WaitPolicy.WAIT);
+  }
+
+  /** A lock on the key alone passes an intent that keeps the row, as a plain read does. */
+  private static boolean waitsFor(Intent intent, LockStrength lock) {
+    return lock == LockStrength.KEY_SHARED ? intent.deletes() : lock != LockStrength.NONE;
+  }
+
+  private static boolean isLeftOut(Turn turn, Key key, LockStrength strength) {
+    return turn.attempt.isSkipped(key)
+        || (strength != LockStrength.NONE && turn.lockedByOthers.test(key, strength));
+  }
+
+  private static @Nullable TransactionId newerWriter(
+      Turn turn, @Nullable Version newest, @Nullable Intent intent, boolean admitsUpdates) {
+    TransactionId newer =
+        newest != null
+                && newest.timestamp().isAfter(turn.readTimestamp())
+                && !newest.writer().equals(turn.own())
+            ? newest.writer()
+            : null;
+    Timestamp committed = intent == null ? null : turn.attempt.committedAt(intent);
+    if (intent != null && committed != null && committed.isAfter(turn.readTimestamp())) {
+      newer = intent.transaction();
+    }
+    Intent decided = committed == null ? null : intent;
+    return admitsUpdates && !isDeleted(newest, decided) ? null : newer;
+  }
+
+  private static boolean isDeleted(@Nullable Version newest, @Nullable Intent committed) {
+    if (committed != null && committed.newest() != null) {
+      return committed.deletes();
+    }
+    return newest != null && newest.value() == null;
+  }
+
+  private static Answer tooOld(Turn turn, Timestamp at) {
+    return turn.refuse(
+        Answer.Reason.TOO_OLD, "timestamp " + at + " is below the garbage collection threshold");
+  }
+
+  /** Validates one page of the span. */
+  @Nullable Answer refresh(Turn turn, Request.Refresh refresh) {
+    if (refresh.ofLock()) {
+      return Objects.requireNonNullElse(turn.refuseLostLock(refresh), new Answer.Done());
+    }
+    KeySpan span = refresh.span();
+    KeySpan page = turn.page.spendOnRefresh(turn.reader, span);
+    if (page == null) {
+      return new Answer.Partial(span.start());
+    }
+    Answer refused = validate(turn, page, refresh.from(), refresh.to());
+    Turn.Conflict met = turn.conflict();
+    if (met != null && refresh.patient()) {
+      return turn.conflict(Turn.Conflict.ofRead(met.intents(), refresh.to(), WaitPolicy.WAIT));
+    }
+    if (refused != null || turn.conflict() != null) {
+      return refused;
+    }
+    turn.tenure.cache().add(page, refresh.to(), turn.own());
+    return page.equals(span) ? new Answer.Done() : new Answer.Partial(page.end());
+  }
+
+  /** Null when a read of the span at {@code from} holds at {@code to}, or a conflict was noted. */
+  static @Nullable Answer validate(Turn turn, KeySpan span, Timestamp from, Timestamp to) {
+    Map<Key, Intent> foreign = foreignIntents(turn, span, from, to);
+    boolean changed =
+        foreign.size() == 1 && turn.attempt.committedAt(foreign.values().iterator().next()) != null;
+    if (!changed && !foreign.isEmpty()) {
+      return turn.conflict(Turn.Conflict.ofRefresh(foreign, to));
+    }
+    changed = changed || turn.reader.hasForeignVersion(span, from, to, turn.own());
+    if (turn.isBelowGcThreshold(from)) {
+      return tooOld(turn, from);
+    }
+    if (!changed) {
+      return null;
+    }
+    if (foreign.isEmpty()) {
+      return turn.refuseChanged(turn.reader.firstChange(span, from, to, turn.own()));
+    }
+    Map.Entry<Key, Intent> committed = foreign.entrySet().iterator().next();
+    return turn.refuseChanged(
+        Contention.changed(committed.getKey(), committed.getValue().transaction()));
+  }
+
+  /**
+   * One intent that is committed in {@code (from, to]}, or else the first of those that may still
+   * commit at or below {@code to} (F26), also if they were laid below {@code from}.
+   */
+  private static Map<Key, Intent> foreignIntents(
+      Turn turn, KeySpan span, Timestamp from, Timestamp to) {
+    Map<Key, Intent> found = new LinkedHashMap<>();
+    try (IntentCursor cursor = turn.reader.intentsIn(span)) {
+      while (found.size() <= turn.reader.intents().limits().many() && cursor.advance()) {
+        Intent intent = cursor.intent();
+        if (turn.attempt.hides(intent, to, turn.own())) {
+          found.put(cursor.key(), intent);
+          continue;
+        }
+        Timestamp committed = turn.attempt.committedAt(intent);
+        if (committed != null && committed.isAfter(from) && !committed.isAfter(to)) {
+          return Map.of(cursor.key(), intent);
+        }
+      }
+    }
+    return found;
+  }
+
+  Answer queryIntent(Turn turn, Request.QueryIntent query) {
+    Key key = query.key();
+    Intent intent = turn.reader.intent(key);
+    boolean laid =
+        intent != null
+            && intent.isOf(query.transaction())
+            && intent.holds(query.sequence())
+            && !intent.timestamp().isAfter(query.at());
+    if (laid
+        || turn.reader.hasReceipt(key, query.transaction())
+        || query.at().equals(turn.reader.ownVersion(key, query.transaction()))) {
+      return new Answer.InPlace(true);
+    }
+    // Below the garbage collection threshold this is as certain: it passes no intent, no write
+    // comes below it any more, and a version would have a receipt, or a record that says COMMITTED.
+    turn.tenure.cache().add(KeySpan.of(key), query.at(), null);
+    return new Answer.InPlace(false);
+  }
+
+  Answer metaGet(Turn turn, Request.MetaGet get) {
+    return new Answer.Value(turn.reader.meta(get.key()), Timestamp.ZERO);
+  }
+
+  Answer metaScan(Turn turn, Request.MetaScan scan) {
+    List<KeyValue> pairs = new ArrayList<>();
+    try (EngineIterator iterator = turn.reader.metaIterator(scan.span())) {
+      if (scan.reverse()) {
+        iterator.seekToLast();
+      } else {
+        iterator.seekToFirst();
+      }
+      while (iterator.isValid()) {
+        Key key = new Key(iterator.key());
+        if (scan.limit() > 0 && pairs.size() == scan.limit()) {
+          Key last = pairs.getLast().key();
+          return new Answer.Pairs(pairs, scan.reverse() ? last : last.next());
+        }
+        pairs.add(new KeyValue(key, iterator.value()));
+        if (scan.reverse()) {
+          iterator.previous();
+        } else {
+          iterator.next();
+        }
+      }
+    }
+    return new Answer.Pairs(pairs, null);
+  }
+}

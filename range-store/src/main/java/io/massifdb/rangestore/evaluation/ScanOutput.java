@@ -1,0 +1,144 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.port.RowBlock;
+import io.massifdb.kvapi.port.ScanEvaluator;
+import io.massifdb.rangestore.mvcc.CachedScan;
+import io.massifdb.rangestore.mvcc.MvccScan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Where a scan's rows go: raw pairs, or through a program; stops at the limits. */
+public abstract sealed class ScanOutput implements MvccScan.Rows {
+  /** Rows that one request looks at, so that whoever waits for it can soon give up. */
+  private static final int VISITED_MAX = 50_000;
+
+  /**
+   * The same for programs that take long over a row: their page would outlast the sender's
+   * patience, and be begun again and again.
+   */
+  private static final long PAGE_NANOS = Duration.ofMillis(50).toNanos();
+
+  /** The same for a scan with speculative locks, which holds its latches while it looks. */
+  private static final int SPECULATIVE_VISITED_MAX = 1_000;
+
+  private static final int ROWS_BETWEEN_LOOKS = 64;
+
+  private final List<Key> matched = new ArrayList<>();
+  private final boolean remembersKeys;
+
+  private ScanOutput(boolean remembersKeys) {
+    this.remembersKeys = remembersKeys;
+  }
+
+  public static ScanOutput of(Request.Scan scan, ScanEvaluator programs, LongSupplier nanos) {
+    byte[] program = scan.program();
+    return program == null
+        ? new RawPairs(scan)
+        : new Programmed(scan, programs.begin(program, scan.rowLimit(), isRowByRow(scan)), nanos);
+  }
+
+  private static boolean isRowByRow(Request.Scan scan) {
+    return scan.rowLimit() > 0 || scan.lock() != LockStrength.NONE;
+  }
+
+  public abstract Answer answer(@Nullable Key resume);
+
+  /** The rows that passed, when they are to be locked. */
+  List<Key> matchedKeys() {
+    return matched;
+  }
+
+  void matches(Key key) {
+    if (remembersKeys) {
+      matched.add(key);
+    }
+  }
+
+  private static final class RawPairs extends ScanOutput {
+    private final Request.Scan scan;
+    private final List<KeyValue> pairs = new ArrayList<>();
+    private long bytes;
+
+    RawPairs(Request.Scan scan) {
+      super(scan.lock() != LockStrength.NONE);
+      this.scan = scan;
+    }
+
+    @Override
+    public boolean accept(Key key, byte[] value) {
+      Work.checkpoint();
+      pairs.add(new KeyValue(key, value));
+      matches(key);
+      bytes += key.length() + value.length;
+      return (scan.rowLimit() > 0 && pairs.size() >= scan.rowLimit())
+          || (scan.byteLimit() > 0 && bytes >= scan.byteLimit());
+    }
+
+    @Override
+    public Answer answer(@Nullable Key resume) {
+      return new Answer.Pairs(pairs, resume);
+    }
+  }
+
+  private static final class Programmed extends ScanOutput implements CachedScan.Rows {
+    private final Request.Scan scan;
+    private final ScanEvaluator.Evaluation evaluation;
+    private final LongSupplier nanos;
+    private final long beganNanos;
+    private long visited;
+
+    Programmed(Request.Scan scan, ScanEvaluator.Evaluation evaluation, LongSupplier nanos) {
+      super(scan.lock() != LockStrength.NONE);
+      this.scan = scan;
+      this.evaluation = evaluation;
+      this.nanos = nanos;
+      this.beganNanos = nanos.getAsLong();
+    }
+
+    @Override
+    public boolean accept(Key key, byte[] value) {
+      Work.checkpoint();
+      boolean passed = evaluation.accept(key.bytes(), value);
+      int visitedMax =
+          scan.lock() == LockStrength.SPECULATIVE ? SPECULATIVE_VISITED_MAX : VISITED_MAX;
+      boolean enough = ++visited >= visitedMax || (visited % ROWS_BETWEEN_LOOKS == 0 && isLate());
+      if (!passed) {
+        return enough;
+      }
+      matches(key);
+      return enough || (scan.rowLimit() > 0 && evaluation.rows() >= scan.rowLimit()) || isTooLong();
+    }
+
+    @Override
+    public boolean accept(RowBlock rows, int from, int to) {
+      Work.checkpoint();
+      evaluation.accept(rows, from, to);
+      visited += to - from;
+      boolean looks = visited % ROWS_BETWEEN_LOOKS < to - from;
+      return visited >= VISITED_MAX || isTooLong() || (looks && isLate());
+    }
+
+    private boolean isLate() {
+      return nanos.getAsLong() - beganNanos >= PAGE_NANOS;
+    }
+
+    private boolean isTooLong() {
+      return scan.byteLimit() > 0 && evaluation.outputBytes() >= scan.byteLimit();
+    }
+
+    @Override
+    public Answer answer(@Nullable Key resume) {
+      byte[] output = evaluation.finish();
+      return new Answer.Output(output, evaluation.rows(), visited, matchedKeys(), resume);
+    }
+  }
+}

@@ -1,0 +1,231 @@
+package io.massifdb.rangestore.evaluation;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.rangestore.evaluation.PlannedWrite.Placement;
+import io.massifdb.rangestore.mvcc.Intent;
+import io.massifdb.rangestore.mvcc.Version;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where writes may sit (R4, R9). First every write of the batch is planned against what is there;
+ * then, when none is in a foreign transaction's way, the record's evaluation or {@link #lay} puts
+ * them.
+ */
+public final class WriteEvaluation {
+  /** The sequence of a lock, which lies before those of all values. */
+  private static final int NO_VALUE = 0;
+
+  /** Plans one write; null when a foreign intent is in its way. */
+  @Nullable PlannedWrite plan(Turn turn, Request request, int index) {
+    return switch (request) {
+      case Request.Put put ->
+          plan(turn, index, put.key(), put.sequence(), put.value(), put.readAt(), false);
+      case Request.Delete delete ->
+          plan(turn, index, delete.key(), delete.sequence(), null, delete.readAt(), false);
+      case Request.Lock lock -> plan(turn, index, lock.key(), NO_VALUE, null, lock.readAt(), false);
+      case Request.ConditionalPut put ->
+          plan(turn, index, put.key(), put.sequence(), put.value(), null, true);
+      case Request.PointWrite _,
+          Request.Get _,
+          Request.Scan _,
+          Request.Refresh _,
+          Request.EndTransaction _,
+          Request.PushTransaction _,
+          Request.QueryIntent _,
+          Request.RecoverTransaction _,
+          Request.HeartbeatTransaction _ ->
+          throw new AssertionError("not a write: " + request);
+      case Request.ResolveIntent _,
+          Request.TrimIntents _,
+          Request.RemoveRecord _,
+          Request.ReleaseLocks _,
+          Request.MetaGet _,
+          Request.MetaScan _,
+          Request.MetaPut _,
+          Request.Split _,
+          Request.Merge _,
+          Request.TransferLease _,
+          Request.Upkeep _ ->
+          throw new AssertionError("not a write: " + request);
+    };
+  }
+
+  public static boolean isWrite(Request request) {
+    return request instanceof Request.Put
+        || request instanceof Request.Delete
+        || request instanceof Request.Lock
+        || request instanceof Request.ConditionalPut
+        || request instanceof Request.PointWrite;
+  }
+
+  private @Nullable PlannedWrite plan(
+      Turn turn,
+      int index,
+      Key key,
+      int sequence,
+      byte @Nullable [] value,
+      @Nullable Timestamp readAt,
+      boolean onlyIfAbsent) {
+    Intent intent = turn.reader.intent(key);
+    Version newest = IntentEvaluation.resolveAnnounced(turn, key, intent);
+    if (newest != null) {
+      intent = null;
+    } else if (intent != null && !intent.isOf(turn.own())) {
+      turn.conflict(Turn.Conflict.ofWrite(inTheWay(turn, index, key, intent)));
+      return null;
+    }
+    Placement placement;
+    if (intent != null && intent.isPast(sequence)) {
+      placement = new Placement.There(intent.timestamp());
+    } else {
+      if (newest == null && (onlyIfAbsent || !isUnwritten(turn, key, readAt))) {
+        newest = turn.reader.newest(key);
+        turn.writer.foundNewest(key, newest);
+      }
+      Answer refusal = refusal(turn, key, newest, readAt);
+      if (refusal == null && intent == null) {
+        refusal = turn.refuseLostLock(turn.batch.requests().get(index));
+      }
+      if (refusal == null && onlyIfAbsent) {
+        refusal = failedCondition(turn, key, intent, newest);
+      }
+      placement = refusal != null ? new Placement.Ended(refusal) : place(turn, key, intent, newest);
+    }
+    return new PlannedWrite(index, key, sequence, value, placement);
+  }
+
+  /**
+   * The intent and, if its transaction has ended, that transaction's intents under the later writes
+   * of the batch. Resolving them together keeps a large batch from starting over for each.
+   */
+  private static Map<Key, Intent> inTheWay(Turn turn, int index, Key key, Intent intent) {
+    Map<Key, Intent> found = new LinkedHashMap<>();
+    found.put(key, intent);
+    if (turn.attempt.fate(intent.transaction()) == null) {
+      return found;
+    }
+    List<Request> requests = turn.batch.requests();
+    for (Request later : requests.subList(index + 1, requests.size())) {
+      Key laterKey = later.span().start();
+      Intent other = isWrite(later) ? turn.reader.intent(laterKey) : null;
+      if (other != null && other.transaction().equals(intent.transaction())) {
+        found.put(laterKey, intent); // only its transaction counts, so its values are not kept
+      }
+    }
+    return found;
+  }
+
+  /**
+   * No version is at or above the attempt's begin or above what it read: none need be looked for.
+   */
+  private static boolean isUnwritten(Turn turn, Key key, @Nullable Timestamp readAt) {
+    Timestamp begin = turn.own().begin();
+    Timestamp since = readAt == null ? begin : Timestamp.min(begin, readAt);
+    return turn.tenure.written().isUnwrittenSince(key, since);
+  }
+
+  /** The definite answers that make a write impossible, in the order in which they count. */
+  private static @Nullable Answer refusal(
+      Turn turn, Key key, @Nullable Version newest, @Nullable Timestamp readAt) {
+    Timestamp begin = turn.own().begin();
+    if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
+      Timestamp committed = turn.reader.ownVersion(key, turn.own());
+      if (committed != null) {
+        return turn.discard(new Answer.AlreadyCommitted(committed));
+      }
+    }
+    Answer tooOld = tooOld(turn);
+    if (tooOld != null) {
+      return tooOld;
+    }
+    if (readAt != null && newest != null && newest.timestamp().isAfter(readAt)) {
+      return turn.refuseChanged(Contention.changed(key, newest.writer()));
+    }
+    return null;
+  }
+
+  /** Traces of the attempt, or what it reads, may be gone; null when not. */
+  static @Nullable Answer tooOld(Turn turn) {
+    Timestamp threshold = turn.state().gcThreshold();
+    if (turn.own().begin().compareTo(threshold) <= 0 && threshold.isAfter(Timestamp.ZERO)) {
+      return turn.discard(
+          new Answer.Unknown("transaction is older than the garbage collection threshold"));
+    }
+    return turn.isBelowGcThreshold(turn.readTimestamp())
+        ? turn.refuse(Answer.Reason.TOO_OLD, "timestamp is below the garbage collection threshold")
+        : null;
+  }
+
+  /** A failed condition is a read at S. */
+  private static @Nullable Answer failedCondition(
+      Turn turn, Key key, @Nullable Intent own, @Nullable Version newest) {
+    Intent.Provisional above = own == null ? null : own.newest();
+    byte[] existing = above != null ? above.value() : newest == null ? null : newest.value();
+    if (existing == null) {
+      return null;
+    }
+    turn.tenure.cache().add(KeySpan.of(key), turn.readTimestamp(), turn.own());
+    // One value at most: many small inserts may meet as many large rows.
+    return turn.discard(new Answer.ConditionFailed(turn.isDiscarded() ? new byte[0] : existing));
+  }
+
+  static Placement place(Turn turn, Key key, @Nullable Intent own, @Nullable Version newest) {
+    Timestamp at = turn.readTimestamp();
+    boolean fits =
+        (newest == null || newest.timestamp().isBefore(at))
+            && at.isAfter(turn.state().gcThreshold())
+            && at.isAfter(turn.closed())
+            && turn.tenure.cache().allows(key, at, turn.own());
+    return fits ? new Placement.Fits(own) : new Placement.NeedsFresh(own);
+  }
+
+  /** Lays the writes as intents: at S where that is possible, else at F. */
+  static void lay(Turn turn, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
+    for (PlannedWrite write : writes) {
+      answers[write.index()] =
+          switch (write.placement()) {
+            case Placement.There there -> new Answer.Placed(there.at());
+            case Placement.Ended ended -> ended.answer();
+            case Placement.Fits _ ->
+                new Answer.Placed(layIntent(turn, write, anchor, turn.readTimestamp()));
+            case Placement.NeedsFresh _ ->
+                new Answer.Placed(layIntent(turn, write, anchor, turn.fresh.draw()));
+          };
+    }
+  }
+
+  private static Timestamp layIntent(Turn turn, PlannedWrite write, Key anchor, Timestamp at) {
+    Intent.Provisional value = new Intent.Provisional(write.sequence(), write.value());
+    Intent own = write.ownIntent();
+    Intent intent =
+        own != null
+            ? own.with(value, at).pruned(turn.header().liveSequences())
+            : new Intent(
+                turn.own(),
+                anchor,
+                turn.header().gateway(),
+                at,
+                write.sequence() == NO_VALUE ? List.of() : List.of(value));
+    turn.writer.foundIntent(write.key(), own);
+    turn.writer.intent(write.key(), intent);
+    return intent.timestamp();
+  }
+
+  /** Commits the writes in place, without intents (one phase). */
+  static void commit(Turn turn, List<PlannedWrite> writes, Timestamp at) {
+    for (PlannedWrite write : writes) {
+      turn.writer.version(write.key(), at, turn.own(), write.value());
+      if (write.ownIntent() != null) {
+        turn.writer.removeIntent(write.key());
+      }
+    }
+  }
+}

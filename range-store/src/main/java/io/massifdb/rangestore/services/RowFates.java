@@ -1,0 +1,72 @@
+package io.massifdb.rangestore.services;
+
+import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.mvcc.Version;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What recent writers said about the rows that they took from their keys. A note counts only with a
+ * version of its writer, so it may be left before the commit is decided. Notes are kept in the
+ * memory of one store, and the oldest make room. Thread-safe.
+ */
+public final class RowFates {
+  private static final long BYTES_MAX = 16 << 20;
+  private static final int NOTE_BYTES = 160;
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private final LinkedHashMap<Write, RowFate> notes = new LinkedHashMap<>();
+  private long bytes;
+
+  private record Write(Key key, TransactionId writer) {}
+
+  public void note(Key key, TransactionId writer, RowFate fate) {
+    lock.lock();
+    try {
+      if (notes.putIfAbsent(new Write(key, writer), fate) == null) {
+        bytes += bytes(key, fate);
+      }
+      while (bytes > BYTES_MAX) {
+        Map.Entry<Write, RowFate> oldest = notes.pollFirstEntry();
+        bytes -= bytes(oldest.getKey().key(), oldest.getValue());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private static long bytes(Key key, RowFate fate) {
+    return (long) NOTE_BYTES
+        + key.length()
+        + (fate instanceof RowFate.Moved(Key to) ? to.length() : 0);
+  }
+
+  /** Returns the first departure from the key after the timestamp. */
+  public @Nullable Departure first(Key key, MvccReader reader, Timestamp after) {
+    return reader.firstAfter(key, after, version -> by(key, version));
+  }
+
+  /** Null if the version holds the same row as the one before it. */
+  public @Nullable Departure by(Key key, Version version) {
+    RowFate fate = find(new Write(key, version.writer()));
+    return fate == null && version.value() != null
+        ? null
+        : new Departure(key, version.timestamp(), fate == null ? RowFate.Gone.UNKNOWN : fate);
+  }
+
+  private @Nullable RowFate find(Write write) {
+    lock.lock();
+    try {
+      return notes.get(write);
+    } finally {
+      lock.unlock();
+    }
+  }
+}

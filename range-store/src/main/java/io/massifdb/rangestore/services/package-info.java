@@ -1,0 +1,6 @@
+/// What a store gives to each of its replicas: seams, ports, settings, and the tables that all
+/// ranges share. Read [StoreServices] first.
+@NullMarked
+package io.massifdb.rangestore.services;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,152 @@
+package io.massifdb.rangestore.snapshot;
+
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.seam.Disk;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.raft.Message;
+import io.massifdb.raft.Snapshot;
+import io.massifdb.rangestore.log.Steps;
+import io.massifdb.rangestore.replication.AppliedState;
+import io.massifdb.rangestore.replication.EngineSpan;
+import io.massifdb.rangestore.replication.RangeStateMachine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * A snapshot that arrived or is arriving: its chunks one after the other in a file, of which one at
+ * a time is in memory. A snapshot of one chunk is installed in one engine batch. A larger one takes
+ * a batch for each chunk behind an {@link InstallMark}, and so its file must be durable first.
+ */
+public final class StagedSnapshot {
+  private static final byte[] NO_DATA = {};
+
+  /** Syncs on the way keep the last one short, for which the sender waits. */
+  private static final long SYNC_BYTES = 16 << 20;
+
+  private final ChunkFile file;
+  private final SnapshotPart.Begin begin;
+  private final Disk.AppendFile output;
+  private final CRC32C whole = new CRC32C();
+  private int chunks;
+  private long bytes;
+  private long written;
+  private long synced;
+
+  public StagedSnapshot(Disk disk, String file, SnapshotPart.Begin begin) throws IOException {
+    this.file = new ChunkFile(disk, file);
+    this.begin = begin;
+    this.output = disk.create(file, 0);
+  }
+
+  public SnapshotPart.Begin begin() {
+    return begin;
+  }
+
+  public int chunks() {
+    return chunks;
+  }
+
+  public void add(byte[] batch) throws IOException {
+    ByteBuffer record = ChunkFile.record(batch);
+    int length = record.remaining();
+    output.write(written, record);
+    written += length;
+    chunks++;
+    bytes += batch.length;
+    whole.update(batch);
+    if (written - synced >= SYNC_BYTES) {
+      output.sync();
+      synced = written;
+    }
+  }
+
+  /** Whether all is there, as the sender says and as the file says when it is read again. */
+  public boolean isWhole(SnapshotPart.End end) throws IOException {
+    return end.chunks() == chunks
+        && end.bytes() == bytes
+        && end.checksum() == (int) whole.getValue()
+        && file.read(chunks, _ -> {});
+  }
+
+  private boolean needsMark() {
+    return chunks > 1;
+  }
+
+  /** No more chunks. {@code directory} holds the file. */
+  public void close(String directory) throws IOException {
+    if (needsMark()) {
+      output.sync();
+      file.disk().syncDirectory(directory);
+      file.disk().syncDirectory(""); // which holds that directory
+    }
+    output.close();
+  }
+
+  /** The file is not needed any more. */
+  public void delete() throws IOException {
+    output.close();
+    file.disk().delete(file.name());
+  }
+
+  public Message message(long replicaId) {
+    Snapshot snapshot =
+        new Snapshot(begin.snapshotIndex(), begin.snapshotTerm(), begin.members(), NO_DATA);
+    return new Message.InstallSnapshot(begin.from(), replicaId, begin.term(), snapshot);
+  }
+
+  public boolean isFor(Snapshot snapshot) {
+    return snapshot.index() == begin.snapshotIndex() && snapshot.term() == begin.snapshotTerm();
+  }
+
+  /**
+   * Replaces the range's state durably. After a crash the store has the old state or the new one.
+   * Until this returns the engine may hold a part only: the caller keeps readers away.
+   *
+   * @param before where the state that is replaced lies
+   * @param first already deletes what else goes
+   * @param steps of the calling worker; each chunk is one, so that a large range is no stall
+   */
+  public void install(
+      Engine engine, List<EngineSpan> before, AppliedState state, WriteBatch first, Steps steps) {
+    delete(before, first);
+    delete(begin.spans(), first);
+    state.write(begin.range(), first);
+    try {
+      if (needsMark()) {
+        InstallMark mark = new InstallMark(begin.range(), file, chunks);
+        mark.set(first);
+        engine.write(first);
+        mark.complete(engine, steps::begin);
+      } else if (file.read(chunks, chunk -> first.append(WriteBatch.decode(chunk)))) {
+        engine.write(first);
+        engine.flush();
+      } else {
+        throw new IOException("it is damaged");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "the staged snapshot " + file.name() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Deletes everything of a range that leaves the store. */
+  public static void deleteState(Engine engine, RangeId range, RangeStateMachine machine) {
+    WriteBatch all = new WriteBatch();
+    if (machine.descriptor().isPresent()) {
+      delete(machine.spans(), all);
+    }
+    all.delete(Family.META, AppliedState.key(range));
+    engine.write(all);
+  }
+
+  private static void delete(List<EngineSpan> spans, WriteBatch into) {
+    for (EngineSpan span : spans) {
+      into.deleteRange(span.family(), span.lower(), span.upper());
+    }
+  }
+}

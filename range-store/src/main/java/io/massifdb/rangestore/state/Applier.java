@@ -1,0 +1,398 @@
+package io.massifdb.rangestore.state;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.RangeStatistics;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.mvcc.AbsentKeys;
+import io.massifdb.rangestore.mvcc.Ingestion;
+import io.massifdb.rangestore.mvcc.IntentIndex;
+import io.massifdb.rangestore.mvcc.IntentLimits;
+import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.mvcc.MvccReader;
+import io.massifdb.rangestore.mvcc.NewestVersions;
+import io.massifdb.rangestore.mvcc.RangeHistory;
+import io.massifdb.rangestore.mvcc.RowCache;
+import io.massifdb.rangestore.replication.Application;
+import io.massifdb.rangestore.replication.EngineSpan;
+import io.massifdb.rangestore.replication.RangeStateMachine;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies a range's commands in log order, the same on every replica: checks term, epoch and
+ * sequence, adds the command's batch and the next {@link RangeState} to the engine batch, and lets
+ * the index of intents follow when the engine holds it.
+ *
+ * <p>Written by one apply worker; {@code state} is read by all threads.
+ */
+public final class Applier implements RangeStateMachine {
+  private final RangeId range;
+  private final Engine engine;
+  private final RowCache rows;
+  private final Listener listener;
+  private final IntentIndex intents;
+  private final RangeHistory history;
+  private final NewestVersions newest;
+  private volatile @Nullable RangeState state;
+  private volatile Timestamp newestApplied = Timestamp.ZERO;
+  private volatile Timestamp closed = Timestamp.ZERO;
+  private volatile MergeState mergeInEngine = new MergeState.None();
+  private final AtomicInteger installations = new AtomicInteger();
+  private final StatePin pin = new StatePin();
+
+  /** The replica above. Called outside of the engine's write; must not block for long. */
+  public interface Listener {
+    void intentGone(Key key);
+
+    /** The engine holds one more command. */
+    void commandApplied();
+
+    /** All versions of [lower, upper) were deleted. */
+    void cleared(byte[] lower, byte[] upper);
+
+    /** Adds the first state of the right side's group to the batch of the split. */
+    void splitting(RangeDescriptor right, WriteBatch into);
+
+    /** The engine holds both sides now. */
+    void split(RangeDescriptor left, RangeDescriptor right);
+
+    void descriptorChanged(RangeDescriptor next);
+
+    /** Takes the state of the right side, frozen for the attempt, over with the batch. */
+    void absorbing(RangeDescriptor right, Timestamp attempt, WriteBatch into);
+
+    /** The engine holds both as one range. */
+    void absorbed(RangeDescriptor whole, RangeDescriptor right);
+
+    void leadershipChanged(long term, boolean leader);
+
+    void leaseAcquired(long term);
+
+    /** What the engine holds of the range is about to go. */
+    void leaving();
+
+    void destroyed();
+  }
+
+  public Applier(
+      RangeId range, Engine engine, RowCache rows, IntentLimits limits, Listener listener) {
+    intents = new IntentIndex(limits);
+    this.range = range;
+    this.engine = engine;
+    this.rows = rows;
+    this.listener = listener;
+    history = new RangeHistory(range, rows.deadSpans());
+    newest = rows.newestVersions(new Extent());
+    load();
+  }
+
+  /** Null before the first snapshot arrived. */
+  public @Nullable RangeState stateOrNull() {
+    return state;
+  }
+
+  public RangeState state() {
+    RangeState present = state;
+    if (present == null) {
+      throw new AssertionError("replica without state: " + range);
+    }
+    return present;
+  }
+
+  public StatePin pin() {
+    return pin;
+  }
+
+  public RangeHistory history() {
+    return history;
+  }
+
+  /** Of the engine's present state. */
+  public MvccReader reader() {
+    return new MvccReader(engine, intents, history, newest);
+  }
+
+  public IntentIndex intents() {
+    return intents;
+  }
+
+  /** At least every timestamp laid by an applied command since this replica was opened (R7). */
+  public Timestamp newestApplied() {
+    return newestApplied;
+  }
+
+  /**
+   * The engine and the index of intents hold everything that is ever written at or below it. Unlike
+   * {@link RangeState#closed} it follows the engine.
+   */
+  public Timestamp closed() {
+    return closed;
+  }
+
+  /** As the engine holds it: {@link RangeState#merge} is ahead of that by a moment. */
+  public MergeState mergeInEngine() {
+    return mergeInEngine;
+  }
+
+  /** Counts how often a snapshot took the place of what was applied; odd while one does. */
+  public int installations() {
+    return installations.get();
+  }
+
+  @Override
+  public Application apply(long index, long term, byte[] encoded, WriteBatch into) {
+    pin.pinIfReached(index, engine);
+    Command command = Command.decode(encoded);
+    RangeState before = state();
+    String refusal = refusal(before, command, term);
+    if (refusal != null) {
+      return Application.refused(refusal);
+    }
+    RangeStatistics statistics = statisticsAfter(command, before.statistics());
+    Ingestion.SstFile file = command.file();
+    if (file != null) {
+      // A restart may ingest the file a second time, which changes nothing.
+      engine.ingest(file.content());
+      rows.replaced(file.span());
+      newest.forget();
+    }
+    RangeState next =
+        before.after(command.term(), command.sequence(), command.closed(), statistics);
+    Command.Effects effects = command.effects();
+    if (effects.raisesThresholds()) {
+      next = next.withThresholds(effects.gcThreshold(), effects.recordThreshold());
+    }
+    RangeDescriptor descriptor = effects.descriptor();
+    if (descriptor != null) {
+      next = next.with(descriptor);
+    }
+    if (effects.releasesBorder()) {
+      next = next.released();
+    }
+    MergeChange merge = effects.merge();
+    if (merge != null) {
+      next = merge.apply(next);
+    }
+    if (merge instanceof MergeChange.Absorb absorb) {
+      absorb(absorb, into);
+    }
+    WriteBatch writes = WriteBatch.decode(command.writes());
+    into.append(writes);
+    history.follow(writes);
+    writeState(effects, next, into);
+    RangeDescriptor right = effects.right();
+    if (right != null) {
+      RangeStatistics rest =
+          before.statistics().minus(statistics).withEstimates(statistics.estimates());
+      next.ofRightSide(right, effects.byHand(), rest).writeTo(into);
+      history.split(right.id(), into);
+      listener.splitting(right, into);
+    }
+    state = next;
+    newestApplied = Timestamp.max(newestApplied, command.newest());
+    return Application.accepted(null, () -> applied(command, writes));
+  }
+
+  private static RangeStatistics statisticsAfter(Command command, RangeStatistics before) {
+    RangeStatistics carried = command.statistics();
+    if (carried == null) {
+      // The same as in a replica that applied the command with a build that kept no statistics.
+      return RangeStatistics.UNKNOWN;
+    }
+    if (command.effects().right() == null) {
+      return before.plus(carried);
+    }
+    // A split carries the left side's share, which is a guess unless it is everything.
+    return carried.equals(before) && !before.isEstimate() ? carried : carried.withEstimates(1);
+  }
+
+  /**
+   * The right side is frozen here as everywhere: its store confirmed that. Its intents are known
+   * before the next state shows its keys to anybody.
+   */
+  private void absorb(MergeChange.Absorb absorb, WriteBatch into) {
+    RangeDescriptor right = absorb.right();
+    listener.absorbing(right, absorb.attempt(), into);
+    into.delete(Family.META, LocalKeys.rangeState(right.id()).bytes());
+    into.delete(Family.META, LocalKeys.lastCommand(right.id()).bytes());
+    into.delete(Family.META, LocalKeys.leftLocks(right.id()).bytes());
+    history.absorb(right.id(), engine, into);
+    intents.absorb(engine, right.span());
+    newest.forget();
+    newestApplied = Timestamp.max(newestApplied, absorb.mark());
+  }
+
+  @Override
+  public boolean needsEarlierWrites(byte[] command) {
+    return Command.hasFile(command) || pin.isMarker(command);
+  }
+
+  @Override
+  public boolean needsSettledMembers(byte[] command) {
+    return Command.decode(command).effects().needsSettledMembers();
+  }
+
+  /** Everything it depends on is the same on all replicas. */
+  private static @Nullable String refusal(RangeState state, Command command, long term) {
+    if (command.term() != term) {
+      return "evaluated in another term";
+    }
+    if (!command.epoch().equals(state.descriptor().epoch())) {
+      return "evaluated in another epoch";
+    }
+    if (state.isRepeated(command.term(), command.sequence())) {
+      return "applied before";
+    }
+    return mergeRefusal(state, command.effects());
+  }
+
+  private static @Nullable String mergeRefusal(RangeState state, Command.Effects effects) {
+    MergeChange change = effects.merge();
+    if (change != null) {
+      return change.refusal(state);
+    }
+    if (state.isFrozen()) {
+      return "the range is frozen";
+    }
+    return effects.descriptor() != null && !(state.merge() instanceof MergeState.None)
+        ? "the range is being merged"
+        : null;
+  }
+
+  private void writeState(Command.Effects effects, RangeState next, WriteBatch into) {
+    if (effects.changesState()) {
+      into.put(Family.META, LocalKeys.rangeState(range).bytes(), next.encode());
+    }
+    into.put(Family.META, LocalKeys.lastCommand(range).bytes(), next.encodeLastCommand());
+  }
+
+  private void applied(Command command, WriteBatch writes) {
+    rows.applied(writes);
+    newest.applied(writes);
+    if (command.touchesIntents()) {
+      intents.follow(engine, writes, listener::intentGone);
+    }
+    if (command.closed().isAfter(closed)) {
+      closed = command.closed();
+    }
+    if (command.deletesSpans()) {
+      writes.forEach(new DeletedSpans());
+    }
+    MergeChange merge = command.effects().merge();
+    if (merge != null) {
+      mergeInEngine = state().merge();
+    }
+    if (merge instanceof MergeChange.Absorb absorb) {
+      listener.absorbed(state().descriptor(), absorb.right());
+    }
+    RangeDescriptor next = command.effects().descriptor();
+    RangeDescriptor right = command.effects().right();
+    if (next != null && right != null) {
+      intents.retain(next.span());
+      listener.split(next, right);
+    } else if (next != null) {
+      listener.descriptorChanged(next);
+    }
+    listener.commandApplied();
+  }
+
+  private final class Extent implements AbsentKeys.Extent {
+    @Override
+    public KeySpan span() {
+      return state().span();
+    }
+
+    @Override
+    public RangeStatistics statistics() {
+      return state().statistics();
+    }
+  }
+
+  /** Tells which spans of versions a command deleted. */
+  private final class DeletedSpans implements WriteBatch.Visitor {
+    @Override
+    public void put(Family family, byte[] key, byte[] value) {}
+
+    @Override
+    public void delete(Family family, byte[] key) {}
+
+    @Override
+    public void deleteRange(Family family, byte[] from, byte[] to) {
+      if (family == Family.DATA) {
+        newest.forget();
+        listener.cleared(from, to);
+      }
+    }
+  }
+
+  @Override
+  public Optional<RangeDescriptor> descriptor() {
+    RangeState present = state;
+    return present == null ? Optional.empty() : Optional.of(present.descriptor());
+  }
+
+  @Override
+  public List<EngineSpan> spans() {
+    RangeState present = state;
+    return present == null ? List.of() : LocalKeys.spansOf(present.descriptor());
+  }
+
+  @Override
+  public Optional<RangeId> absorbed() {
+    RangeState present = state;
+    return present == null ? Optional.empty() : Optional.ofNullable(present.absorbed());
+  }
+
+  @Override
+  public void installing() {
+    installations.incrementAndGet();
+  }
+
+  @Override
+  public void installed(long index, long term) {
+    load();
+    rows.replaced(state().span());
+    installations.incrementAndGet();
+  }
+
+  private void load() {
+    newest.forget();
+    history.load(engine);
+    RangeState read = RangeState.read(engine, range);
+    state = read;
+    if (read != null) {
+      intents.rebuild(engine, read.span());
+      closed = read.closed();
+      mergeInEngine = read.merge();
+    }
+  }
+
+  @Override
+  public void leadershipChanged(long term, boolean leader) {
+    listener.leadershipChanged(term, leader);
+  }
+
+  @Override
+  public void leaseAcquired(long term) {
+    listener.leaseAcquired(term);
+  }
+
+  @Override
+  public void leaving() {
+    listener.leaving();
+  }
+
+  @Override
+  public void destroyed() {
+    newest.forget();
+    listener.destroyed();
+  }
+}

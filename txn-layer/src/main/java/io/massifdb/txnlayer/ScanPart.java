@@ -1,9 +1,0 @@
-package io.massifdb.txnlayer;
-
-import io.massifdb.kvapi.KeySpans;
-import io.massifdb.txnlayer.routing.SendOutcome;
-
-/** Reads the beginning of a part of a scan that lies in one range. Runs on any thread. */
-interface ScanPart {
-  SendOutcome read(KeySpans part);
-}

@@ -1,0 +1,203 @@
+package io.massifdb.txnlayer.cleanup;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.routing.RangeSender;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What remains to do after the client was answered: record to COMMITTED, intents to versions,
+ * record removed (R10: only after all its intents). Nothing depends on it: a reader that meets what
+ * is left finishes it, and abandoned records are found by garbage collection. Thread-safe.
+ */
+public final class Cleanup {
+  private static final Duration BUDGET = Duration.ofSeconds(10);
+
+  /**
+   * So long the end of a transaction waits for its locks to go; a healthy cluster needs a round.
+   */
+  private static final Duration RELEASE_WAIT = Duration.ofMillis(200);
+
+  /** Longer, because a release that comes late could drop a lock that was taken again. */
+  private static final Duration GIVE_BACK_WAIT = Duration.ofSeconds(2);
+
+  private final RangeSender sender;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final Announcer announcer;
+  private final ResolutionQueue resolutions;
+  private final AtomicInteger running = new AtomicInteger();
+
+  public Cleanup(RangeSender sender, Clock clock, Scheduler scheduler) {
+    this.sender = sender;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    announcer = new Announcer(sender, this::spawn);
+    resolutions = new ResolutionQueue(sender, clock, this::spawn);
+  }
+
+  /** Background tasks that have not ended. */
+  public int running() {
+    return resolutions.unfinished() + running.get();
+  }
+
+  /** After a commit whose keys are known one by one. */
+  public void committed(
+      TransactionHeader header, ResolutionQueue.Commit commit, List<KeySpan> onlyLocked) {
+    if (commit.announced()) {
+      List<KeySpan> spans = new ArrayList<>(commit.written());
+      spans.addAll(onlyLocked);
+      announcer.announce(header, commit.at(), spans);
+    } else {
+      releaseLocks(header, onlyLocked);
+    }
+    resolutions.add(commit);
+  }
+
+  /** After the record of a large transaction has become COMMITTED. */
+  public void committedSpans(
+      TransactionHeader header, Timestamp at, List<KeySpan> written, List<KeySpan> onlyLocked) {
+    spawn(() -> {
+      release(header, onlyLocked);
+      resolve(header, at, written);
+    });
+  }
+
+  /** After an abort: the record stays (R10), the intents go. */
+  public void aborted(TransactionHeader header, List<KeySpan> written) {
+    spawn(() -> resolve(header, null, written));
+  }
+
+  /**
+   * After a rollback of what wrote ahead of its commit: ABORTED first, then the intents. A record
+   * that does not answer is silent from now on and will be aborted by whoever meets an intent.
+   *
+   * @param flushed done when no more intents are on their way
+   */
+  public void abandoned(
+      TransactionHeader header, Key anchor, List<KeySpan> written, CompletableFuture<?> flushed) {
+    spawn(() -> {
+      Request abort = new Request.EndTransaction(anchor, new CommitForm.Abort(written));
+      Answer answer = sender.send(header, List.of(abort), BUDGET).getFirst();
+      if (answer instanceof Answer.Aborted) {
+        await(flushed, BUDGET);
+        resolve(header, null, written);
+      }
+    });
+  }
+
+  public void releaseLocks(TransactionHeader header, List<KeySpan> locked) {
+    if (!locked.isEmpty()) {
+      spawn(() -> release(header, locked));
+    }
+  }
+
+  /**
+   * For a transaction that ends without writing: its client may tell another to take the rows with
+   * SKIP LOCKED, which must find them.
+   */
+  public void releaseLocksAndWait(TransactionHeader header, List<KeySpan> locked) {
+    sendAndWait(header, releases(locked), RELEASE_WAIT);
+  }
+
+  /** Likewise, for a transaction that goes on. */
+  public void giveBackLocks(TransactionHeader header, List<Request> releases) {
+    if (!releases.isEmpty()) {
+      sendAndWait(header, releases, GIVE_BACK_WAIT);
+    }
+  }
+
+  private void sendAndWait(TransactionHeader header, List<Request> releases, Duration limit) {
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    spawn(() -> {
+      try {
+        sender.sendAcross(header, releases, BUDGET, null);
+      } finally {
+        released.complete(null);
+      }
+    });
+    await(released, limit);
+  }
+
+  private void await(CompletableFuture<?> future, Duration limit) {
+    try {
+      clock.await(future, limit);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void release(TransactionHeader header, List<KeySpan> locked) {
+    if (!locked.isEmpty()) {
+      sender.sendAcross(header, releases(locked), BUDGET, null);
+    }
+  }
+
+  private static List<Request> releases(List<KeySpan> locked) {
+    return locked.stream().<Request>map(Request.ReleaseLocks::new).toList();
+  }
+
+  /** A large transaction is resolved as background work: readers pass its intents meanwhile. */
+  private void resolve(
+      TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> written) {
+    if (written.stream().allMatch(KeySpan::isPoint)) {
+      sweep(header, committedAt, written);
+    } else {
+      scheduler.spawnBackground("resolve", counted(() -> sweep(header, committedAt, written)));
+    }
+  }
+
+  private void sweep(
+      TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> written) {
+    List<Request> requests = new ArrayList<>();
+    for (KeySpan span : written) {
+      requests.add(new Request.ResolveIntent(span, header.id(), committedAt));
+    }
+    Answer answer = new SpanSweep(sender, null, BUDGET, null).run(requests);
+    if (committedAt != null && answer instanceof Answer.Done) {
+      sender.send(null, List.of(new Request.RemoveRecord(anchor(header), header.id())), BUDGET);
+    }
+  }
+
+  private static Key anchor(TransactionHeader header) {
+    Key anchor = header.anchor();
+    if (anchor == null) {
+      throw new AssertionError("a commit without an anchor: " + header.id());
+    }
+    return anchor;
+  }
+
+  private void spawn(Runnable task) {
+    Runnable counted = counted(task);
+    scheduler.spawnShort(
+        "cleanup",
+        Work.inherit(() -> {
+          Work.waitsFor(null); // no statement waits for this
+          counted.run();
+        }));
+  }
+
+  private Runnable counted(Runnable task) {
+    running.incrementAndGet();
+    return () -> {
+      try {
+        task.run();
+      } finally {
+        running.decrementAndGet();
+      }
+    };
+  }
+}

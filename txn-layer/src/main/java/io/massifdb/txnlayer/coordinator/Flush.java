@@ -1,0 +1,92 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.CommitForm;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.txnlayer.TransactionAbortedException;
+import io.massifdb.txnlayer.TransactionCancelledException;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.footprint.CommitPlan;
+import io.massifdb.txnlayer.footprint.WriteBuffer.Write;
+import io.massifdb.txnlayer.routing.Cancellation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The contents of one write buffer, to be laid as intents. Any thread may run it.
+ *
+ * @param layers see {@link WriteBuffer#layers}
+ * @param locks of keys that the layers do not have
+ * @param lockedSince see {@link HeldLocks#toConfirm}
+ * @param creates the anchor, if this flush creates the transaction's record
+ */
+record Flush(
+    TransactionHeader header,
+    List<List<Write>> layers,
+    List<Request.Lock> locks,
+    Map<Key, Timestamp> lockedSince,
+    @Nullable Key creates) {
+  /** Returns the largest timestamp of the intents. */
+  Timestamp run(TransactionState state, Cancellation cancellation) {
+    Timestamp highest = Timestamp.ZERO;
+    for (int i = 0; i < layers.size(); i++) {
+      List<Request> requests = requests(layers.get(i), i == 0);
+      Verdict verdict = Verdict.of(state.sendPatiently(header, requests, cancellation));
+      highest = Timestamp.max(highest, placedAt(verdict, cancellation));
+    }
+    return highest;
+  }
+
+  private static Timestamp placedAt(Verdict verdict, Cancellation cancellation) {
+    return switch (verdict) {
+      case Verdict.InPlace(Timestamp at, boolean _) -> at;
+      case Verdict.Refused(TransactionException why) -> throw why;
+      case Verdict.Aborted() ->
+          throw new TransactionAbortedException("the transaction was aborted by another");
+      case Verdict.Unknown(String message) ->
+          throw cancellation.isCancelled()
+              ? new TransactionCancelledException("canceling statement due to user request")
+              : new TransactionUnavailableException(message);
+      case Verdict.Committed(Timestamp at) ->
+          throw new AssertionError("committed at " + at + " without a commit");
+    };
+  }
+
+  /** The anchor's write comes last, before the record that is created with it. */
+  private List<Request> requests(List<Write> writes, boolean oldest) {
+    Key anchor = oldest ? creates : null;
+    List<Request> requests = new ArrayList<>(writes.size() + 1);
+    Request last = null;
+    List<Request> all = new ArrayList<>(oldest ? locks : List.of());
+    writes.forEach(write -> all.add(request(write, oldest)));
+    for (Request request : all) {
+      if (request.span().start().equals(anchor)) {
+        last = request;
+      } else {
+        requests.add(request);
+      }
+    }
+    if (anchor != null) {
+      if (last == null) {
+        throw new AssertionError("the anchor is not written");
+      }
+      requests.add(last);
+      requests.add(new Request.EndTransaction(anchor, new CommitForm.Prepare()));
+    }
+    return requests;
+  }
+
+  /** Above the oldest value of a key lies the transaction's own intent: no condition there. */
+  private Request request(Write write, boolean oldest) {
+    byte[] value = write.value();
+    if (oldest || value == null) {
+      return CommitPlan.request(write, null, lockedSince.get(write.key()));
+    }
+    return new Request.Put(write.key(), value, write.sequence(), write.readAt());
+  }
+}

@@ -1,0 +1,155 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.TimestampSource;
+import io.massifdb.kvapi.port.TimestampUnavailableException;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.ExportedSnapshot;
+import io.massifdb.txnlayer.Fate;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionLimits;
+import io.massifdb.txnlayer.TransactionToken;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.cleanup.Cleanup;
+import io.massifdb.txnlayer.ingest.Ingester;
+import io.massifdb.txnlayer.routing.RangeSender;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+
+/** The transactions of one node. Thread-safe. */
+public final class GatewayTransactions implements TransactionCoordinator {
+  private final Gateway gateway;
+  private final SnapshotHandover handover;
+  private volatile Predicate<FormatFeature> isActive = _ -> false;
+
+  public GatewayTransactions(
+      NodeId self,
+      RangeSender sender,
+      TimestampSource oracle,
+      Clock clock,
+      Scheduler scheduler,
+      TransactionRegistry registry,
+      SnapshotHandover handover,
+      TransactionLimits limits) {
+    this.handover = handover;
+    this.gateway =
+        new Gateway(
+            self,
+            sender,
+            oracle,
+            clock,
+            scheduler,
+            registry,
+            new Cleanup(sender, clock, scheduler),
+            limits);
+  }
+
+  @Override
+  public Transaction begin(IsolationLevel isolation, boolean readOnly) {
+    TransactionState state = new TransactionState(gateway, isolation, readOnly);
+    state.hasKeyLocks = isActive.test(FormatFeature.KEY_LOCKS);
+    state.confirmsLocks = isActive.test(FormatFeature.RECLAIMED_ROW_LOCKS);
+    state.hasLockIntents = !readOnly && isActive.test(FormatFeature.LOCK_INTENTS);
+    state.announcesCommit = isActive.test(FormatFeature.ANNOUNCED_COMMITS);
+    state.hasMoveTraces = isActive.test(FormatFeature.MOVE_TRACES);
+    state.hasConditionalLocks = isActive.test(FormatFeature.CONDITIONAL_ROW_LOCKS);
+    return new BufferedTransaction(state);
+  }
+
+  /** Transactions that begin from now on use the features that all nodes know. */
+  public void useFeaturesWhen(Predicate<FormatFeature> active) {
+    isActive = active;
+  }
+
+  @Override
+  public Transaction beginAsOf(long millis) {
+    return beginAsOf(_ -> millis);
+  }
+
+  @Override
+  public Transaction beginAsOf(LongUnaryOperator choice) {
+    Timestamp present = now();
+    long millis = choice.applyAsLong(present.millis());
+    // The counter all ones is never issued: the snapshot is nobody's, so nothing can sit at it.
+    Timestamp chosen = endOf(millis);
+    if (!chosen.isBefore(present)) {
+      throw new IllegalArgumentException(
+          "AS OF SYSTEM TIME: timestamp must be in the past: " + millis);
+    }
+    return new BufferedTransaction(
+        new TransactionState(gateway, new TransactionId(present), chosen));
+  }
+
+  @Override
+  public Optional<Transaction> beginImported(ExportedSnapshot snapshot) {
+    Timestamp present = now();
+    Timestamp at = snapshot.timestamp();
+    if (!at.isBefore(present) || at.isBefore(endOf(0))) {
+      return Optional.empty();
+    }
+    Transaction importer =
+        new BufferedTransaction(new TransactionState(gateway, new TransactionId(present), at));
+    boolean taken = false;
+    try {
+      taken = handover.takeOver(snapshot, gateway.limits().requestBudget());
+      return taken ? Optional.of(importer) : Optional.empty();
+    } finally {
+      if (!taken) {
+        importer.rollback();
+      }
+    }
+  }
+
+  private static Timestamp endOf(long millis) {
+    if (millis < 0 || millis >= 1L << (63 - Timestamp.COUNTER_BITS)) {
+      throw new IllegalArgumentException("AS OF SYSTEM TIME: out of range: " + millis);
+    }
+    return Timestamp.endOfMillis(millis);
+  }
+
+  @Override
+  public Transaction borrow(TransactionHeader lent) {
+    return new BufferedTransaction(new TransactionState(gateway, lent));
+  }
+
+  @Override
+  public Fate fate(TransactionToken token) {
+    TransactionHeader header =
+        new TransactionHeader(token.id(), token.anchor(), gateway.self(), token.id().begin());
+    return new OwnRecord(gateway, header, token.anchor(), List.of()).recover();
+  }
+
+  @Override
+  public Ingester ingester(Ingester.Target target) {
+    return new Ingester(
+        gateway.sender(), gateway.clock(), gateway.scheduler(), gateway.limits(), target);
+  }
+
+  @Override
+  public long ingestBytesMin() {
+    return Ingester.fileBytesMin(gateway.limits());
+  }
+
+  @Override
+  public Timestamp now() {
+    try {
+      return gateway.oracle().draw(gateway.limits().requestBudget());
+    } catch (TimestampUnavailableException e) {
+      throw new TransactionUnavailableException(
+          "the timestamp oracle cannot be reached: " + e.getMessage());
+    }
+  }
+
+  /** Background work that has not ended, for shutdown and tests. */
+  public int cleanupsRunning() {
+    return gateway.cleanup().running();
+  }
+}

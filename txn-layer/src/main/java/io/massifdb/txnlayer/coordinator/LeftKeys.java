@@ -1,0 +1,84 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.RowFate;
+import io.massifdb.txnlayer.footprint.MoveTraces;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * How a transaction has taken rows from their keys. Its commit tells the ranges, for statements at
+ * READ COMMITTED that found those rows earlier. Confined to the transaction's thread.
+ */
+final class LeftKeys {
+  private final TransactionState state;
+  private final List<Event> events = new ArrayList<>();
+
+  /** Each move begins as a deletion, since an UPDATE frees all its keys before it takes any. */
+  private record Event(Key key, RowFate fate, int position) {}
+
+  LeftKeys(TransactionState state) {
+    this.state = state;
+  }
+
+  void add(Key key, RowFate fate) {
+    if (!TransactionState.isOfTable(key)) {
+      return;
+    }
+    // A write that was sent ahead cannot know the last fate of its row, so it tells none.
+    if (state.writeThrough.hasBegun()) {
+      trace(key, fate);
+    } else {
+      events.add(new Event(key, fate, state.buffer.position()));
+    }
+  }
+
+  /** Call it before the commit. A row that has returned to its key by then needs no trace. */
+  void leaveTraces() {
+    if (!events.isEmpty()) {
+      new TreeMap<>(fates()).forEach(this::trace);
+    }
+  }
+
+  private void trace(Key key, RowFate fate) {
+    if (fate != RowFate.Gone.DELETED && state.hasMoveTraces) {
+      state.buffer.put(MoveTraces.of(key), null, null);
+    }
+  }
+
+  void truncate(int position) {
+    while (!events.isEmpty() && events.getLast().position > position) {
+      events.removeLast();
+    }
+  }
+
+  /** Returns the last fate of each row, by the key that it had first. */
+  Map<Key, RowFate> fates() {
+    Map<Key, RowFate> fates = new HashMap<>();
+    Map<Key, Key> originOfArrived = new HashMap<>();
+    Map<Key, Key> originOfLeft = new HashMap<>();
+    for (Event event : events) {
+      Key origin = originOfLeft.remove(event.key);
+      if (event.fate == RowFate.Gone.DELETED) {
+        origin = originOfArrived.remove(event.key);
+        if (origin == null && !fates.containsKey(event.key)) {
+          origin = event.key;
+        }
+        if (origin != null) {
+          originOfLeft.put(event.key, origin);
+        }
+      }
+      if (origin != null) {
+        fates.put(origin, event.fate);
+        if (event.fate instanceof RowFate.Moved(Key to)) {
+          originOfArrived.put(to, origin);
+        }
+      }
+    }
+    fates.entrySet().removeIf(it -> it.getValue().equals(new RowFate.Moved(it.getKey())));
+    return fates;
+  }
+}

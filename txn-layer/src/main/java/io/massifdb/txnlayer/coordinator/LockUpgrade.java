@@ -1,0 +1,64 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.LockNotAvailableException;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** See {@link Transaction#upgradeLocks}. It reads at the present, on the transaction's thread. */
+record LockUpgrade(Transaction transaction, TransactionState state, Set<Key> leaving, long step) {
+  boolean run(List<Key> rows) {
+    List<Key> rest = rows.subList(upgradeWhileFree(rows), rows.size());
+    while (!rest.isEmpty()) {
+      state.advancePresent();
+      List<byte @Nullable []> before = transaction.get(rest);
+      state.held.withdraw(rest, Math.max(step, state.lastingStep));
+      List<@Nullable KeyValue> after =
+          new ArrayList<>(lock(rest.subList(0, 1), LockStrength.EXCLUSIVE));
+      List<Key> later = rest.subList(1, rest.size());
+      after.addAll(lock(later, LockStrength.NO_KEY_EXCLUSIVE));
+      for (int i = 0; i < rest.size(); i++) {
+        KeyValue row = after.get(i);
+        if (row == null
+            || !row.key().equals(rest.get(i))
+            || !Arrays.equals(row.value(), before.get(i))) {
+          return false;
+        }
+      }
+      rest = later.subList(upgradeWhileFree(later), later.size());
+    }
+    return true;
+  }
+
+  private List<@Nullable KeyValue> lock(List<Key> keys, LockStrength strength) {
+    return transaction.followRows(keys, strength, WaitPolicy.WAIT, /* searched= */ false);
+  }
+
+  /** Returns the number of rows before the first that has to be awaited. */
+  private int upgradeWhileFree(List<Key> rows) {
+    long begun = state.step();
+    try {
+      var _ =
+          transaction.check(
+              rows.stream().filter(leaving::contains).toList(),
+              LockStrength.EXCLUSIVE,
+              WaitPolicy.NO_WAIT);
+      return rows.size();
+    } catch (LockNotAvailableException _) {
+      transaction.unlockSince(begun);
+    }
+    int half = rows.size() / 2;
+    if (half == 0) {
+      return 0;
+    }
+    int free = upgradeWhileFree(rows.subList(0, half));
+    return free < half ? free : half + upgradeWhileFree(rows.subList(half, rows.size()));
+  }
+}

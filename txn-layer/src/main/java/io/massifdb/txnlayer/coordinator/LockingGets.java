@@ -1,0 +1,117 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.LockCondition;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.footprint.ReclaimHistory;
+import io.massifdb.txnlayer.routing.RoutedAnswer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sends reads by key and notes their locks. Ranges serve a round side by side, so it could hold a
+ * later key while it waits for an earlier one, and deadlock with a transaction that locks in the
+ * same order. At READ COMMITTED a round of several keys therefore waits only with the earlier keys
+ * in hand. Confined to the transaction's thread.
+ */
+final class LockingGets {
+  private final TransactionState state;
+
+  LockingGets(TransactionState state) {
+    this.state = state;
+  }
+
+  /** The gets are alike but for their keys. */
+  List<RoutedAnswer> send(TransactionHeader header, List<Request> gets) {
+    Request.Get first = (Request.Get) gets.getFirst();
+    if (gets.size() == 1
+        || state.isolation != IsolationLevel.READ_COMMITTED
+        || first.lock() == LockStrength.NONE
+        || first.waitPolicy() != WaitPolicy.WAIT) {
+      while (true) {
+        ReclaimHistory.Moment sent = state.gateway.registry().now();
+        List<RoutedAnswer> answers = state.sendPatiently(header, gets, state.cancellation);
+        if (accept(answers, sent)) {
+          return answers;
+        }
+      }
+    }
+    long step = state.step();
+    List<RoutedAnswer> answers =
+        send(header, gets.stream().map(LockingGets::withoutWaiting).toList());
+    if (answers.stream().noneMatch(it -> isRefused(it, Answer.Reason.LOCK_NOT_AVAILABLE))) {
+      return answers;
+    }
+    state.held.giveBackSince(step);
+    int half = gets.size() / 2;
+    List<RoutedAnswer> inOrder = new ArrayList<>(send(header, gets.subList(0, half)));
+    if (inOrder.stream().allMatch(LockingGets::isAnswered)) {
+      for (RoutedAnswer later : send(header, gets.subList(half, gets.size()))) {
+        inOrder.add(new RoutedAnswer(half + later.index(), later.request(), later.answer()));
+      }
+    }
+    return inOrder;
+  }
+
+  private static Request withoutWaiting(Request request) {
+    Request.Get get = (Request.Get) request;
+    return new Request.Get(get.key(), get.lock(), WaitPolicy.NO_WAIT, get.condition());
+  }
+
+  /**
+   * Notes the locks before a refusal of one range is thrown: the others may have granted theirs.
+   * False if a new leaseholder may not know of one: then they are given back, and must be asked for
+   * again.
+   */
+  boolean accept(List<RoutedAnswer> answers, ReclaimHistory.Moment sent) {
+    long step = state.step();
+    boolean missed = false;
+    for (RoutedAnswer routed : answers) {
+      Request.Get get = (Request.Get) routed.request();
+      boolean declined =
+          routed.answer() instanceof Answer.Outdated
+              || (routed.answer() instanceof Answer.Value row
+                  && !get.condition().locks(row.value() != null));
+      if (get.lock() != LockStrength.NONE && !declined) {
+        state.noteLocked(get.span(), get.lock());
+      }
+      if (isGranted(routed)) {
+        state.held.granted(get.key(), get.lock());
+        missed |= sent.precedesReclaimOf(get.key());
+      }
+    }
+    if (missed) {
+      state.held.giveBackSince(step);
+      state.ahead.end();
+    }
+    return !missed;
+  }
+
+  static boolean isGranted(RoutedAnswer routed) {
+    Request.Get get = (Request.Get) routed.request();
+    if (get.lock() == LockStrength.NONE) {
+      return false;
+    }
+    if (routed.answer() instanceof Answer.Value row) {
+      boolean present = row.value() != null;
+      return get.condition().locks(present)
+          && (present || get.waitPolicy() != WaitPolicy.SKIP_LOCKED);
+    }
+    return isRefused(routed, Answer.Reason.NEWER_VERSION)
+        && get.condition() != LockCondition.IF_ABSENT;
+  }
+
+  private static boolean isAnswered(RoutedAnswer routed) {
+    return routed.answer() instanceof Answer.Value
+        || routed.answer() instanceof Answer.Outdated
+        || isRefused(routed, Answer.Reason.NEWER_VERSION);
+  }
+
+  private static boolean isRefused(RoutedAnswer routed, Answer.Reason why) {
+    return routed.answer() instanceof Answer.Refused refused && refused.reason() == why;
+  }
+}

@@ -1,0 +1,542 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Answer.Reason;
+import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockCondition;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.PartOfRow;
+import io.massifdb.txnlayer.RowMovedException;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.footprint.LockedRows;
+import io.massifdb.txnlayer.footprint.ReclaimHistory;
+import io.massifdb.txnlayer.footprint.WriteBuffer;
+import io.massifdb.txnlayer.routing.RoutedAnswer;
+import io.massifdb.txnlayer.routing.SendOutcome;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads of single keys, one round for all, merged with the write buffer. */
+final class PointReads {
+  private static final byte[] PRESENT = {};
+
+  private final TransactionState state;
+  private final SnapshotMover mover;
+  private final LockingGets gets;
+  private final SpeculativeLocks speculative;
+
+  /** What the round of {@link #lockNewest} was told. */
+  private final Map<Key, Departure> departures = new HashMap<>();
+
+  PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
+    this.speculative = speculative;
+    this.state = state;
+    this.mover = mover;
+    this.gets = new LockingGets(state);
+  }
+
+  /** {@code check}: sees the running statement's writes and is guarded. */
+  List<byte @Nullable []> get(
+      List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
+    return get(keys, new Spec(state.usable(lock), waitPolicy, check, false));
+  }
+
+  List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
+    return get(
+        keys,
+        new Spec(LockStrength.NONE, WaitPolicy.WAIT, false, false, part, LockCondition.ALWAYS));
+  }
+
+  List<Boolean> arePresent(List<Key> keys) {
+    LockStrength lock = state.presenceLock(keys.size());
+    Spec spec = new Spec(lock, WaitPolicy.WAIT, true, true);
+    Timestamp begun = state.readsPresent ? state.snapshot() : null;
+    List<byte @Nullable []> values = get(keys, spec);
+    if (begun != null && values.contains(null)) {
+      if (state.hasConditionalLocks && state.snapshot().isAfter(begun)) {
+        requireSamePartition(keys.get(values.indexOf(null)), begun);
+      }
+      state.advancePresent(); // the parent may have come since the statement began
+      values = get(keys, spec);
+    }
+    return values.stream().map(Objects::nonNull).toList();
+  }
+
+  /** A parent that went to another partition during the check is a conflict, not a violation. */
+  private void requireSamePartition(Key missing, Timestamp since) {
+    Request get =
+        new Request.Get(
+            missing, LockStrength.KEY_SHARED, WaitPolicy.WAIT, LockCondition.IF_SAME_ROW);
+    if (gets.send(state.header(Integer.MAX_VALUE).at(since), List.of(get)).getFirst().answer()
+            instanceof Answer.Outdated outdated
+        && outdated.departures().getFirst().fate() == RowFate.Gone.TO_OTHER_PARTITION) {
+      throw new RowMovedException();
+    }
+  }
+
+  List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy) {
+    return get(
+        keys,
+        conditional(LockStrength.NO_KEY_EXCLUSIVE, waitPolicy, true, LockCondition.IF_ABSENT));
+  }
+
+  private Spec conditional(
+      LockStrength lock, WaitPolicy waitPolicy, boolean check, LockCondition condition) {
+    return new Spec(
+        state.usable(lock),
+        waitPolicy,
+        check,
+        false,
+        null,
+        state.hasConditionalLocks ? condition : LockCondition.ALWAYS);
+  }
+
+  /** See {@link Transaction#followRows}. */
+  List<@Nullable KeyValue> lockNewest(
+      List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
+    Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_SAME_ROW);
+    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
+    List<Integer> open = fillKnown(keys, values, state.statementStart, spec);
+    departures.clear();
+    List<Integer> outdated =
+        open.isEmpty() ? open : round(keys, open, values, state.statementStart, spec, true);
+    if (outdated.isEmpty()) {
+      return KeyValue.ofPresent(keys, Arrays.asList(values));
+    }
+    RowFollower follower = new RowFollower(state, mover, spec.lock(), waitPolicy, searched);
+    List<Key> present = new ArrayList<>(keys);
+    List<Integer> changed = new ArrayList<>();
+    for (int i : outdated) {
+      Key key = follower.follow(keys.get(i), departures.get(keys.get(i)));
+      if (key != null) {
+        present.set(i, key);
+        changed.add(i);
+      }
+    }
+    follower.finish();
+    if (!changed.isEmpty()) {
+      Spec locked = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
+      List<byte @Nullable []> newest =
+          state.atPresent(() -> get(changed.stream().map(present::get).toList(), locked));
+      // An older node does not tell of departures.
+      if (newest.contains(null)) {
+        follower.vanished();
+      }
+      for (int i = 0; i < changed.size(); i++) {
+        values[changed.get(i)] = newest.get(i);
+      }
+    }
+    return KeyValue.ofPresent(present, Arrays.asList(values));
+  }
+
+  /** A check under exclusive locks that reads above S where it must, and leaves S alone. */
+  List<byte @Nullable []> checkNewest(List<Key> keys) {
+    Spec spec = new Spec(LockStrength.EXCLUSIVE, WaitPolicy.WAIT, true, false);
+    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
+    List<Integer> open = fillKnown(keys, values, Integer.MAX_VALUE, spec);
+    for (boolean first = true; !open.isEmpty(); first = false) {
+      state.readingAt(
+          first ? state.snapshot() : state.draw(),
+          () -> open.retainAll(round(keys, open, values, Integer.MAX_VALUE, spec, true)));
+    }
+    return Arrays.asList(values);
+  }
+
+  private List<byte @Nullable []> get(List<Key> keys, Spec spec) {
+    LockStrength lock = spec.lock();
+    boolean check = spec.check();
+    int position = check ? Integer.MAX_VALUE : state.statementStart;
+    byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
+    List<Integer> open = fillKnown(keys, values, position, spec);
+    if (speculative.areAllowed() && spec.isPlain() && readSpeculatively(keys, open, values, spec)) {
+      return Arrays.asList(values);
+    }
+    while (!open.isEmpty()) {
+      // Without refreshes the whole call is repeated at the new S: what it read at the old is void.
+      open =
+          round(keys, open, values, position, spec, state.isolation == IsolationLevel.SERIALIZABLE);
+      if (!open.isEmpty()) {
+
+        mover.move(spec.keepsValues() ? open.stream().map(keys::get).toList() : List.of(), lock);
+        open =
+            state.isolation == IsolationLevel.SERIALIZABLE
+                ? stillUnknown(keys, open, values, position, spec)
+                : remaining(keys, position, spec);
+      }
+    }
+    return Arrays.asList(values);
+  }
+
+  /** Takes the values that the gateway has; returns the places of the keys to ask for. */
+  private List<Integer> fillKnown(
+      List<Key> keys, byte[] @Nullable [] values, int position, Spec spec) {
+    if (spec.lock().isExclusive() && !spec.check()) {
+      state.writeThrough.limitLocks();
+    }
+    List<Integer> open = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      WriteBuffer.Write own = state.buffer.visible(keys.get(i), position);
+      if (own != null) {
+        values[i] = own.value();
+      }
+      if (own == null && spec.presenceOnly() && state.found.relyOn(keys.get(i))) {
+        values[i] = PRESENT;
+      } else if (own == null || spec.locksOwnWrites()) {
+        LockedRows.Row known = lockedBefore(keys.get(i), spec.lock(), spec.check());
+        if (known == null) {
+          open.add(i);
+        } else if (own == null) {
+          values[i] = known.value();
+        }
+      }
+    }
+    return open;
+  }
+
+  /** False when the keys are still to be read, without a lock. */
+  private boolean readSpeculatively(
+      List<Key> keys, List<Integer> open, byte[] @Nullable [] values, Spec spec) {
+    List<KeySpan> spans = open.stream().map(i -> KeySpan.of(keys.get(i))).toList();
+    SpeculativeLocks.Read read = speculative.begin(spans);
+    while (read != null && read.locks()) {
+      read.mayHold(spans);
+      List<Answer> answers = askSpeculatively(spans, read);
+      Answer refusal =
+          answers.stream().filter(it -> !(it instanceof Answer.Value)).findFirst().orElse(null);
+      if (refusal == null) {
+        state.writeThrough.requireAlive();
+        for (int i = 0; i < spans.size(); i++) {
+          values[open.get(i)] = ((Answer.Value) answers.get(i)).value();
+          state.noteRow(spans.get(i).start(), values[open.get(i)], spec.part());
+          if (values[open.get(i)] != null) {
+            state.found.add(spans.get(i).start());
+          }
+        }
+        read.granted();
+        return true;
+      }
+      read.refused(refusal);
+    }
+    return false;
+  }
+
+  private List<Answer> askSpeculatively(List<KeySpan> points, SpeculativeLocks.Read read) {
+
+    List<Request> requests = new ArrayList<>(points.size());
+    points.forEach(it ->
+        requests.add(new Request.Get(it.start(), LockStrength.SPECULATIVE, read.waitPolicy())));
+    Spec spec =
+        new Spec(
+            LockStrength.SPECULATIVE, WaitPolicy.WAIT, false, false); // a beginning never does wait
+    Answer first =
+        mayBeginWith(requests, spec)
+            ? beginWith(
+                new Request.Get(points.getFirst().start(), spec.lock(), spec.waitPolicy()), spec)
+            : null;
+    if (first != null) {
+      return List.of(first);
+    }
+    return state
+        .gateway
+        .sender()
+        .sendAcross(state.header(), requests, read.budget(), state.cancellation)
+        .stream()
+        .map(RoutedAnswer::answer)
+        .toList();
+  }
+
+  /** Takes the rows that the move of S has brought along. */
+  private List<Integer> stillUnknown(
+      List<Key> keys, List<Integer> open, byte[] @Nullable [] values, int position, Spec spec) {
+    List<Integer> unknown = new ArrayList<>();
+    for (int i : open) {
+      LockedRows.Row known = lockedBefore(keys.get(i), spec.lock(), spec.check());
+      if (known == null) {
+        unknown.add(i);
+      } else if (state.buffer.visible(keys.get(i), position) == null) {
+        values[i] = known.value();
+      }
+    }
+    return unknown;
+  }
+
+  /** What the range would answer, when the key was read and locked before. */
+  private LockedRows.@Nullable Row lockedBefore(Key key, LockStrength lock, boolean check) {
+    if (state.lockedRows.isEmpty() || state.writeThrough.hasBegun()) {
+      return null; // intents of the transaction's own may lie over the row
+    }
+    LockedRows.Row known = state.lockedRows.find(key, lock, state.snapshot());
+    if (known != null) {
+      state.noteRead(KeySpan.of(key), check || known.value() != null);
+    }
+    return known;
+  }
+
+  /** Who does not want to wait for a lock would hear of one that an answer lost has left behind. */
+  private boolean mayBeginWith(List<Request> requests, Spec spec) {
+    return requests.size() == 1
+        && (spec.lock() == LockStrength.NONE || spec.waitPolicy() == WaitPolicy.WAIT)
+        && state.idIfBegun() == null
+        && !state.gateway.sender().isOracleHere();
+  }
+
+  /**
+   * The transaction's first read takes its begin timestamp with it: the leaseholder draws it. Null
+   * when the read is to be sent in the usual way: another transaction was in the way, and this one
+   * has begun; or no answer came, and it has not.
+   */
+  private @Nullable Answer beginWith(Request get, Spec spec) {
+    try (var _ = state.gateway.registry().beginning()) {
+      SendOutcome outcome =
+          state
+              .gateway
+              .sender()
+              .sendToOneRange(
+                  TransactionHeader.beginning(state.gateway.self()),
+                  List.of(get),
+                  state.deadline(),
+                  state.cancellation);
+      if (!(outcome
+              instanceof SendOutcome.Answered(List<Answer> answers, boolean _, Timestamp begin))
+          || begin == null) {
+        return null;
+      }
+      Answer answer = answers.getFirst();
+      boolean isDone =
+          answer instanceof Answer.Value
+              || answer instanceof Answer.Outdated
+              || isRefused(answer, Reason.NEWER_VERSION);
+      if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
+        if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
+          state.noteLocked(
+              get.span(), spec.lock()); // first: the end of the transaction gives it back
+        }
+        state.begin(begin);
+      }
+      return isDone ? answer : null;
+    }
+  }
+
+  private static boolean isRefused(Answer answer, Reason why) {
+    return answer instanceof Answer.Refused(Reason reason, String _) && reason == why;
+  }
+
+  /** The value in the ranges, whatever the buffer holds, as a guarded read. */
+  byte @Nullable [] getBeneath(Key key) {
+    byte[] @Nullable [] value = new byte[1] @Nullable [];
+    Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
+    round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec, true);
+    return value[0];
+  }
+
+  NewestValue getNewest(Key key, LockStrength lock) {
+    Spec spec = new Spec(lock, WaitPolicy.WAIT, false, false);
+    Request get = new Request.Get(key, lock, WaitPolicy.WAIT);
+    state.writeThrough.awaitFlush();
+    while (true) {
+      boolean begun = state.idIfBegun() != null;
+      TransactionId id = state.id();
+      Timestamp at = begun ? state.draw() : id.begin();
+      TransactionHeader header =
+          new TransactionHeader(id, state.anchor(), state.gateway.self(), at, 0);
+      if (lock != LockStrength.NONE) {
+        state.watcher.locks(get.span());
+        state.noteLocked(get.span(), lock);
+      }
+      Answer answer =
+          state.sendPatiently(header, List.of(get), state.cancellation).getFirst().answer();
+      if (answer instanceof Answer.Value found) {
+        return new NewestValue(found.value(), at);
+      }
+      var _ = mustMove(answer, spec); // the lock is kept for the next round
+    }
+  }
+
+  private record Spec(
+      LockStrength lock,
+      WaitPolicy waitPolicy,
+      boolean check,
+      boolean presenceOnly,
+      @Nullable PartOfRow part,
+      LockCondition condition) {
+    Spec(LockStrength lock, WaitPolicy waitPolicy, boolean check, boolean presenceOnly) {
+      this(lock, waitPolicy, check, presenceOnly, null, LockCondition.ALWAYS);
+    }
+
+    /** What was written without a lock gets one; a parent of the transaction's own needs none. */
+    boolean locksOwnWrites() {
+      return lock != LockStrength.NONE && !presenceOnly;
+    }
+
+    /** Whether the lock keeps others from changing the row, or from inserting it. */
+    boolean keepsValues() {
+      return lock != LockStrength.NONE
+          && lock != LockStrength.KEY_SHARED
+          && condition == LockCondition.ALWAYS;
+    }
+
+    boolean isPlain() {
+      return lock == LockStrength.NONE && waitPolicy == WaitPolicy.WAIT && !check;
+    }
+  }
+
+  private List<Integer> remaining(List<Key> keys, int position, Spec spec) {
+    List<Integer> open = new ArrayList<>();
+    for (int i = 0; i < keys.size(); i++) {
+      if (spec.locksOwnWrites() || state.buffer.visible(keys.get(i), position) == null) {
+        open.add(i);
+      }
+    }
+    return open;
+  }
+
+  /**
+   * One round; returns what must be read again at a later S.
+   *
+   * @param keepsRest the other keys are not read again then
+   */
+  private List<Integer> round(
+      List<Key> keys,
+      List<Integer> open,
+      byte[] @Nullable [] values,
+      int position,
+      Spec spec,
+      boolean keepsRest) {
+    List<Request> requests = new ArrayList<>(open.size());
+    for (int i : open) {
+      requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy(), spec.condition()));
+    }
+    if (spec.lock() != LockStrength.NONE) {
+      // Others may meet the first lock while this round still waits for the next.
+      requests.forEach(request -> state.watcher.locks(request.span()));
+    }
+    List<RoutedAnswer> answers = ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec);
+    state.writeThrough.requireAlive();
+    List<Integer> again = new ArrayList<>();
+    List<RoutedAnswer> read = new ArrayList<>();
+    for (RoutedAnswer routed : answers) {
+      int at = open.get(routed.index());
+      boolean own = state.buffer.visible(keys.get(at), position) != null;
+      // Such a check wants only the lock: the write has its own validation.
+      boolean counts = !(own && spec.check());
+      if (routed.answer() instanceof Answer.Value value) {
+        if (!own) {
+          values[at] = value.value();
+        }
+        if (LockingGets.isGranted(routed)) {
+          keepLocked(keys.get(at), value.value(), spec.lock());
+        }
+        if (counts) {
+          read.add(routed);
+        }
+      } else if (routed.answer() instanceof Answer.Outdated outdated) {
+        departures.put(keys.get(at), outdated.departures().getFirst());
+        state.noteRead(routed.request().span(), false);
+        again.add(at);
+      } else if (mustMove(routed.answer(), spec) && counts) {
+        again.add(at);
+      }
+    }
+    if (again.isEmpty() || keepsRest) {
+      read.forEach(
+          it -> note(it.request().span().start(), ((Answer.Value) it.answer()).value(), spec));
+    }
+    return again;
+  }
+
+  private void note(Key key, byte @Nullable [] value, Spec spec) {
+    boolean locks = spec.lock() != LockStrength.NONE;
+    if (value == null) {
+      // A row that was left out reads as absent, which nobody relies on. Nor does anybody rely on a
+      // missing parent below SERIALIZABLE: the statement fails, or the key is checked again.
+      if (!locks || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
+        state.noteRead(KeySpan.of(key), spec.check() && !spec.presenceOnly());
+      }
+      return;
+    }
+    boolean isTaken = spec.condition() == LockCondition.IF_ABSENT;
+    if (spec.presenceOnly() || (isTaken && state.isolation == IsolationLevel.SERIALIZABLE)) {
+      state.notePresent(key);
+    } else if (spec.part() != null) {
+      state.noteRow(key, value, spec.part());
+    } else if (locks && !spec.check()) {
+      state.noteLockedRow(key, spec.lock());
+    } else {
+      state.noteRead(KeySpan.of(key), spec.check() && !isTaken);
+    }
+    state.found.add(key);
+  }
+
+  private List<RoutedAnswer> ask(List<Request> requests, int position, Spec spec) {
+
+    List<RoutedAnswer> fetched = state.ahead.answer(requests, position);
+    if (fetched != null && gets.accept(fetched, state.ahead.since())) {
+      return fetched;
+    }
+    ReclaimHistory.Moment sent = state.gateway.registry().now();
+    Answer first = mayBeginWith(requests, spec) ? beginWith(requests.getFirst(), spec) : null;
+    if (first != null) {
+      List<RoutedAnswer> answers = List.of(new RoutedAnswer(0, requests.getFirst(), first));
+      if (gets.accept(answers, sent)) {
+        return answers;
+      }
+    }
+    TransactionHeader header = state.header(position);
+    if (requests.size() != 1 || !spec.keepsValues() || spec.waitPolicy() != WaitPolicy.WAIT) {
+      return gets.send(header, requests);
+    }
+    List<RoutedAnswer> answers =
+        gets.send(mover.offerMove(header, requests.getFirst().span().start()), requests);
+    Timestamp movedTo = answers.getFirst().movedTo();
+    if (movedTo != null) {
+      mover.movedByRange(movedTo);
+    }
+    return answers;
+  }
+
+  private void keepLocked(Key key, byte @Nullable [] found, LockStrength lock) {
+    if (lock == LockStrength.NONE || lock == LockStrength.KEY_SHARED) { // the value may change
+      return;
+    }
+    if (found != null && state.writeThrough.hasBegun()) {
+      state.lockedRows.forget(key); // it may be the transaction's own
+    } else {
+      state.lockedRows.keep(key, found, lock, state.snapshot());
+    }
+  }
+
+  /** True for a newer version under a granted lock; false for a skipped row; else throws. */
+  private boolean mustMove(Answer answer, Spec spec) {
+    state.failIfCancelled();
+    if (answer instanceof Answer.Unknown(String message)) {
+      throw new TransactionUnavailableException(message);
+    }
+    if (!(answer instanceof Answer.Refused refused)) {
+      throw new AssertionError("a get was answered " + answer);
+    }
+    if (refused.reason() == Reason.NEWER_VERSION) {
+      return true;
+    }
+    if (refused.reason() == Reason.LOCK_NOT_AVAILABLE
+        && spec.waitPolicy() == WaitPolicy.SKIP_LOCKED) {
+      return false;
+    }
+    throw Refusals.exception(refused);
+  }
+}

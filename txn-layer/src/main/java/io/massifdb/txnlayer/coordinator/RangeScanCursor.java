@@ -1,0 +1,572 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ProgramFailedException;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.footprint.ReclaimHistory;
+import io.massifdb.txnlayer.prefetch.EarlyPages;
+import io.massifdb.txnlayer.prefetch.PagesAhead;
+import io.massifdb.txnlayer.prefetch.RangesAhead;
+import io.massifdb.txnlayer.prefetch.ScanPart;
+import io.massifdb.txnlayer.routing.Cancellation;
+import io.massifdb.txnlayer.routing.RangeLocation;
+import io.massifdb.txnlayer.routing.RoutingUnavailableException;
+import io.massifdb.txnlayer.routing.SendOutcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scan, page by page and range by range. Own writes travel with each page as its overlay, so that
+ * filters, limits and aggregates beside the data see them (F27). Each page's covered part is noted
+ * as read before the page is handed out.
+ */
+final class RangeScanCursor implements ScanCursor {
+  /** Own writes sent with one page; the page ends where the next ones begin. */
+  private static final int OVERLAY_MAX = 2_000;
+
+  /** The same for the first page of a scan that wants few rows, such as that of {@code max}. */
+  private static final int SHORT_OVERLAY_MAX = 64;
+
+  private static final int FITTING_ROWS_FIRST = 16;
+
+  /** One changed or locked row has its whole page read again. */
+  private static final int RETESTED_ROWS_MAX = 4_096;
+
+  private final TransactionState state;
+  private final SnapshotMover mover;
+  private final RowsBehindEntries behind;
+  private final byte @Nullable [] rowKeys;
+  private final SpeculativeLocks.@Nullable Read speculation;
+  private final ScanSpec spec;
+  private final int position;
+  private final PagesAhead ahead;
+  private final RangesAhead rangesAhead;
+  private @Nullable KeySpans rest;
+  private long rowsLeft;
+  private long visitedRows;
+
+  /** Limit of the page that is being read; 0 means none. */
+  private long pageRows;
+
+  /** Bounds the rows of a page that may be retested, or was too large for a message; else 0. */
+  private long fittingRows;
+
+  private boolean closed;
+
+  private final SpeculativeLocks speculative;
+
+  /** Rows that matched at S and are locked, whose newest versions come before the next page. */
+  private final Deque<RangeScanCursor> retests = new ArrayDeque<>();
+
+  /** The next page of a locking scan cannot be had at the statement's snapshot. */
+  private boolean atPresent;
+
+  RangeScanCursor(
+      TransactionState state,
+      SnapshotMover mover,
+      RowsBehindEntries behind,
+      SpeculativeLocks speculative,
+      ScanSpec spec) {
+    this.behind = behind;
+    this.speculative = speculative;
+    this.rowKeys = behind.areOfUse() ? spec.rowKeys() : null;
+    this.state = state;
+    this.mover = mover;
+    this.spec = spec;
+    this.position = spec.seesOwnStatement() ? Integer.MAX_VALUE : state.statementStart;
+    this.ahead = new PagesAhead(state.gateway.sender().cache(), state.gateway.scheduler());
+    this.rangesAhead = new RangesAhead(state.gateway.sender().cache(), state.gateway.scheduler());
+    this.rest = spec.spans();
+    this.rowsLeft = spec.rowLimit();
+    boolean plain =
+        spec.lock() == LockStrength.NONE && spec.waitPolicy() == WaitPolicy.WAIT && !spec.guard();
+    this.speculation = plain ? speculative.begin(spec.spans().all()) : null;
+    this.fittingRows = spec.lock() != LockStrength.NONE && mayRetest() ? RETESTED_ROWS_MAX : 0;
+    state.mark(position);
+  }
+
+  @Override
+  public @Nullable ScanChunk next(long rowsMax) {
+    pageRows = rowsMax == 0 || (rowsLeft > 0 && rowsLeft < rowsMax) ? rowsLeft : rowsMax;
+    while (rest != null || !retests.isEmpty()) {
+      ScanChunk retested = nextRetested();
+      KeySpans todo = rest;
+      if (retested != null || todo == null) {
+        return retested;
+      }
+      if (fittingRows > 0 && (pageRows == 0 || pageRows > fittingRows)) {
+        pageRows = fittingRows;
+      }
+      ScanChunk chunk =
+          atPresent || spec.seesOwnStatement()
+              ? state.<@Nullable ScanChunk>atPresent(() -> page(todo))
+              : page(todo);
+      if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs) && pairs.isEmpty()) {
+        continue;
+      }
+      if (chunk != null) {
+        return chunk;
+      }
+    }
+    return null;
+  }
+
+  private @Nullable ScanChunk nextRetested() {
+    while (!retests.isEmpty()) {
+      ScanChunk chunk = state.<@Nullable ScanChunk>atPresent(() -> retests.getFirst().next(0));
+      if (chunk instanceof ScanChunk.Output output) {
+        count(output.rows());
+        return chunk;
+      }
+      retests.removeFirst().close();
+    }
+    return null;
+  }
+
+  /** The page's rows are locked, and one has a version above S. */
+  private void metNewerVersion() {
+    if (!mayRetest() || state.mayRestart.getAsBoolean()) {
+      mover.move();
+    } else {
+      atPresent = true;
+      state.advancePresent();
+    }
+  }
+
+  private boolean mayRetest() {
+    return state.isolation == IsolationLevel.READ_COMMITTED
+        && !state.readsPresent
+        && spec.program() != null
+        && !spec.guard();
+  }
+
+  /** Has the newest versions of the page's rows tested again, in the order of the snapshot. */
+  private void retest(KeySpans part, Answer.Outdated page) {
+    if (spec.reverse() && page.rows().size() > FITTING_ROWS_FIRST) {
+      fittingRows = FITTING_ROWS_FIRST; // Each row of the page will take a request.
+      return;
+    }
+    advance(part, page.resume(), 0, page.visited());
+    Map<Key, Departure> departures = new HashMap<>();
+    page.departures().forEach(it -> departures.put(it.key(), it));
+    // Several spans are read in key order only.
+    List<List<Key>> runs = new ArrayList<>();
+    RowFollower follower =
+        new RowFollower(state, mover, spec.lock(), spec.waitPolicy(), /* searched= */ true);
+    for (Key found : page.rows()) {
+      Key key = follower.follow(found, departures.get(found));
+      if (key != null && spec.spans().contains(key)) {
+        if (runs.isEmpty() || runs.getLast().getLast().compareTo(key) >= 0) {
+          runs.add(new ArrayList<>());
+        }
+        runs.getLast().add(key);
+      }
+    }
+    follower.finish();
+    runs.forEach(run ->
+        retests.add(new RangeScanCursor(state, mover, behind, speculative, spec.ofRows(run))));
+  }
+
+  @Override
+  public void close() {
+    retests.forEach(RangeScanCursor::close);
+    retests.clear();
+    if (!closed) {
+      closed = true;
+      state.unmark(position);
+      rangesAhead.close();
+    }
+    rest = null;
+  }
+
+  /** Null: try the same rest again. */
+  private @Nullable ScanChunk page(KeySpans todo) {
+    state.failIfCancelled();
+    if (spec.lock().isExclusive()) {
+      state.writeThrough.limitLocks();
+    }
+    ScanChunk first = mayBegin() ? beginWith(todo) : null;
+    if (first != null) {
+      return first;
+    }
+    TransactionHeader header = state.header(position);
+    EarlyPages.Early early = early(todo.hull().start(), header.readTimestamp());
+    if (early != null) {
+      state.writeThrough.requireAlive();
+      return answered(early.part(), early.answer());
+    }
+    KeySpans part = ahead.before(rangesAhead.before(firstPart(todo, state.deadline())));
+    Deadline deadline = spec.lock() == LockStrength.NONE ? state.deadline() : state.lockDeadline();
+    boolean isShort = todo.equals(spec.spans()) && pageRows > 0 && pageRows < SHORT_OVERLAY_MAX;
+    int overlayMax = isShort ? SHORT_OVERLAY_MAX : OVERLAY_MAX;
+    List<KeyValue> overlay = state.buffer.overlay(part, position, overlayMax + 1, spec.reverse());
+    if (overlay.size() > overlayMax) {
+      part = bounded(part, overlay);
+      overlay =
+          spec.reverse() ? overlay.subList(1, overlay.size()) : overlay.subList(0, overlayMax);
+    }
+    if (speculation != null && speculation.locks()) {
+      return speculativePage(speculation, header, part, overlay);
+    }
+    if (spec.lock() != LockStrength.NONE) {
+      part.all().forEach(state.watcher::locks);
+    }
+    ReclaimHistory.Moment sent = state.gateway.registry().now();
+    long step = state.step();
+    SendOutcome outcome =
+        state
+            .gateway
+            .sender()
+            .sendToOneRange(
+                header, List.of(request(part, pageRows, overlay)), deadline, state.cancellation);
+    if (spec.lock() != LockStrength.NONE) {
+      part.all().forEach(span -> state.noteLocked(span, spec.lock()));
+    }
+    return switch (outcome) {
+      case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
+        state.writeThrough.requireAlive();
+        if (spec.lock() != LockStrength.NONE && !acceptLocks(answers.getFirst(), sent)) {
+          state.held.giveBackSince(step);
+          yield null;
+        }
+        yield answered(part, answers.getFirst());
+      }
+      case SendOutcome.Split _ -> null;
+      case SendOutcome.Lost(String message) -> throw lost(message);
+      case SendOutcome.NotDone(Answer.Reason reason, String message) -> {
+        if (reason == Answer.Reason.LOCK_TIMEOUT && state.lockTimeout.isZero()) {
+          yield null;
+        }
+        state.failIfCancelled();
+        throw Refusals.exception(new Answer.Refused(reason, message));
+      }
+    };
+  }
+
+  private boolean mayBegin() {
+    return state.idIfBegun() == null
+        && (speculation == null || !speculation.locks())
+        && spec.lock() == LockStrength.NONE
+        && state.buffer.isEmpty()
+        && !state.gateway.sender().isOracleHere();
+  }
+
+  /**
+   * The first page of a transaction's first read has the leaseholder draw B, as a read by key does.
+   * Null when it is to be read in the usual way.
+   */
+  private @Nullable ScanChunk beginWith(KeySpans todo) {
+    KeySpans part = firstPart(todo, state.deadline());
+    Answer answer;
+    try (var _ = state.gateway.registry().beginning()) {
+      SendOutcome outcome =
+          state
+              .gateway
+              .sender()
+              .sendToOneRange(
+                  TransactionHeader.beginning(state.gateway.self()),
+                  List.of(request(part, pageRows, List.of())),
+                  state.deadline(),
+                  state.cancellation);
+      if (!(outcome
+              instanceof SendOutcome.Answered(List<Answer> answers, boolean _, Timestamp begin))
+          || begin == null) {
+        state.failIfCancelled();
+        return null;
+      }
+      state.begin(begin);
+      answer = answers.getFirst();
+    }
+    return answer instanceof Answer.Refused ? null : answered(part, answer);
+  }
+
+  /** The first page, and a short one, if a write of its rows is likely to follow. */
+  private @Nullable ScanChunk speculativePage(
+      SpeculativeLocks.Read read, TransactionHeader header, KeySpans part, List<KeyValue> overlay) {
+    long rows =
+        pageRows == 0 ? SpeculativeLocks.ROWS_MAX : Math.min(pageRows, SpeculativeLocks.ROWS_MAX);
+    Request scan = request(part, rows, overlay, LockStrength.SPECULATIVE, read.waitPolicy());
+    read.mayHold(part.all());
+    SendOutcome outcome =
+        state
+            .gateway
+            .sender()
+            .sendToOneRange(
+                header,
+                List.of(scan),
+                Deadline.in(state.gateway.clock(), read.budget()),
+                state.cancellation);
+    switch (outcome) {
+      case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
+        Answer answer = answers.getFirst();
+        if (answer instanceof Answer.Pairs || answer instanceof Answer.Output) {
+          state.writeThrough.requireAlive();
+          read.granted();
+          return answered(part, answer);
+        }
+        read.refused(answer);
+      }
+      case SendOutcome.Split _ -> {}
+      case SendOutcome.Lost(String message) -> read.refused(new Answer.Unknown(message));
+      case SendOutcome.NotDone(Answer.Reason reason, String message) ->
+          read.refused(new Answer.Refused(reason, message));
+    }
+    return null;
+  }
+
+  private EarlyPages.@Nullable Early early(Key start, Timestamp snapshot) {
+    EarlyPages.Early page = ahead.take(start, snapshot);
+    return page != null ? page : rangesAhead.take(start, snapshot);
+  }
+
+  private Request request(KeySpans part, long rowLimit, List<KeyValue> overlay) {
+    return request(part, rowLimit, overlay, spec.lock(), spec.waitPolicy());
+  }
+
+  private Request request(
+      KeySpans part,
+      long rowLimit,
+      List<KeyValue> overlay,
+      LockStrength lock,
+      WaitPolicy waitPolicy) {
+    return new Request.Scan(
+        part,
+        spec.reverse(),
+        spec.program(),
+        rowLimit,
+        spec.chunkBytes() > 0 ? spec.chunkBytes() : state.gateway.limits().pageBytesMax(),
+        lock,
+        waitPolicy,
+        List.copyOf(overlay),
+        lock == LockStrength.SPECULATIVE ? null : rowKeys,
+        // A worker that retested each row which others have taken from a queue might never catch
+        // up.
+        lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest());
+  }
+
+  /** A scan of everything in a span, by a transaction that wrote nothing. */
+  private boolean mayReadAhead() {
+    return spec.spans().isSingle()
+        && !spec.reverse()
+        && pageRows == 0
+        && spec.lock() == LockStrength.NONE
+        && state.buffer.isEmpty()
+        && !state.writeThrough.hasBegun();
+  }
+
+  private void readAhead(KeySpan todo) {
+    TransactionHeader header = state.header(position);
+    Gateway gateway = state.gateway;
+    Cancellation cancellation = state.cancellation;
+    ScanPart source =
+        part ->
+            gateway
+                .sender()
+                .sendToOneRange(
+                    header,
+                    List.of(request(part, 0, List.of())),
+                    Deadline.in(gateway.clock(), gateway.limits().requestBudget()),
+                    cancellation);
+    Key reached = ahead.end();
+    rangesAhead.fetch(
+        reached == null ? todo.start() : reached, todo, header.readTimestamp(), source);
+    KeySpan near = rangesAhead.gap(todo);
+    if (near != null) {
+      ahead.fetch(near, header.readTimestamp(), source);
+    }
+  }
+
+  private TransactionException lost(String message) {
+    state.failIfCancelled();
+    return new TransactionUnavailableException(message);
+  }
+
+  /** What of the rest lies in the range where the scan goes on. */
+  private KeySpans firstPart(KeySpans todo, Deadline deadline) {
+    RangeLocation location;
+    try {
+      location =
+          spec.reverse()
+              ? state.gateway.sender().locateBefore(todo.hull().end(), deadline, state.cancellation)
+              : state.gateway.sender().locate(todo.hull().start(), deadline, state.cancellation);
+    } catch (RoutingUnavailableException e) {
+      throw lost(String.valueOf(e.getMessage()));
+    }
+    KeySpans part = todo.within(location.descriptor().span());
+    if (part == null) {
+      throw new AssertionError("range " + location + " does not hold any of " + todo);
+    }
+    return part;
+  }
+
+  private KeySpans bounded(KeySpans part, List<KeyValue> overlay) {
+    KeySpan hull = part.hull();
+    KeySpan bounds =
+        spec.reverse()
+            ? new KeySpan(overlay.get(1).key(), hull.end())
+            : new KeySpan(hull.start(), overlay.getLast().key());
+    return present(part.within(bounds));
+  }
+
+  private static KeySpans present(@Nullable KeySpans spans) {
+    if (spans == null) {
+      throw new AssertionError("nothing is left of a scan that goes on");
+    }
+    return spans;
+  }
+
+  private @Nullable ScanChunk answered(KeySpans part, Answer answer) {
+    if (answer instanceof Answer.Pairs(List<KeyValue> pairs, Key resume)) {
+      pairs.forEach(pair -> noteRow(pair.key()));
+      advance(part, resume, pairs.size(), pairs.size());
+      return new ScanChunk.Pairs(pairs);
+    }
+    if (answer instanceof Answer.Outdated page) {
+      retest(part, page);
+      return null;
+    }
+    if (answer instanceof Answer.Output page) {
+      atPresent = false;
+      page.locked().forEach(this::noteRow);
+      if (rowKeys != null) {
+        behind.keep(page.rowsBehind());
+      }
+      rangesAhead.learn(page.output().length);
+      advance(part, page.resume(), page.rows(), page.visited());
+      return new ScanChunk.Output(page.output(), page.rows());
+    }
+    if (answer instanceof Answer.ProgramFailed(byte[] error)) {
+      part.all().forEach(this::noteSpan); // that it failed is something that was read
+      throw new ProgramFailedException(error);
+    }
+    if (answer instanceof Answer.Unknown(String message)) {
+      throw lost(message);
+    }
+    if (answer instanceof Answer.Refused refused) {
+      state.failIfCancelled();
+      if (refused.reason() == Answer.Reason.NEWER_VERSION) {
+        metNewerVersion();
+        return null;
+      }
+      // A program computes many rows at once, and may make them much wider than they are stored.
+      if (refused.reason() == Answer.Reason.TOO_LARGE && pageRows != 1) {
+        fittingRows = pageRows == 0 || pageRows > FITTING_ROWS_FIRST ? FITTING_ROWS_FIRST : 1;
+        return null;
+      }
+      throw Refusals.exception(refused);
+    }
+    throw new AssertionError("a scan was answered " + answer);
+  }
+
+  @Override
+  public long visited() {
+    return visitedRows;
+  }
+
+  private void advance(KeySpans part, @Nullable Key resume, long rows, long visited) {
+    visitedRows += visited;
+    KeySpans todo = rest;
+    if (todo == null) {
+      throw new AssertionError("an answer after the end");
+    }
+    if (speculation != null) {
+      speculation.found(rows);
+    }
+    KeySpan hull = part.hull();
+    KeySpan all = todo.hull();
+    KeySpan covered;
+    KeySpan left;
+    if (spec.reverse()) {
+      Key from = resume == null ? hull.start() : resume;
+      covered = span(from, hull.end());
+      left = span(all.start(), from);
+    } else {
+      Key to = resume == null ? hull.end() : resume;
+      covered = span(hull.start(), to);
+      left = span(to, all.end());
+    }
+    KeySpans read = covered == null ? null : part.within(covered);
+    if (read != null) {
+      read.all().forEach(this::noteSpan);
+    }
+    rest = left == null ? null : todo.within(left);
+    count(rows);
+    if (rest != null && covered != null && mayReadAhead()) {
+      ahead.learn(covered, visited, resume != null);
+      readAhead(rest.hull());
+    }
+  }
+
+  private void count(long rows) {
+    if (spec.rowLimit() > 0) {
+      rowsLeft -= rows;
+      if (rowsLeft <= 0) {
+        rest = null;
+      }
+    }
+  }
+
+  /**
+   * That nothing appeared in the span is part of what was read, but not below SERIALIZABLE (there
+   * only checks guard spans), and not when rows of others were left out.
+   */
+  private void noteSpan(KeySpan covered) {
+    if (spec.waitPolicy() == WaitPolicy.SKIP_LOCKED) {
+      state.hasRead = true;
+      state.statementHasRead = true;
+    } else {
+      state.noteRead(covered, spec.guard());
+    }
+  }
+
+  /** Lists the locks of a page. False if a new leaseholder may not know of one. */
+  private boolean acceptLocks(Answer answer, ReclaimHistory.Moment sent) {
+    List<Key> keys =
+        switch (answer) {
+          case Answer.Pairs(List<KeyValue> pairs, Key _) ->
+              pairs.stream().map(KeyValue::key).toList();
+          case Answer.Output page -> page.locked();
+          default -> List.of();
+        };
+    keys.forEach(key -> state.held.granted(key, spec.lock()));
+    return keys.stream().noneMatch(sent::precedesReclaimOf);
+  }
+
+  /** Locked rows are guarded one by one (R12), unless their span is. */
+  private void noteRow(Key key) {
+
+    boolean spanIsGuarded =
+        state.isolation == IsolationLevel.SERIALIZABLE
+            && spec.waitPolicy() != WaitPolicy.SKIP_LOCKED;
+    if (spec.lock() == LockStrength.KEY_SHARED && !spanIsGuarded) {
+      state.noteLockedRow(key, spec.lock());
+    } else if (spec.lock() != LockStrength.NONE && !spanIsGuarded && !state.readOnly) {
+      state.guards.add(KeySpan.of(key), state.snapshot());
+    }
+  }
+
+  private static @Nullable KeySpan span(Key from, Key to) {
+    return from.compareTo(to) < 0 ? new KeySpan(from, to) : null;
+  }
+}

@@ -1,0 +1,267 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.cleanup.SpanSweep;
+import io.massifdb.txnlayer.footprint.ManyParents;
+import io.massifdb.txnlayer.footprint.PartialReads;
+import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
+import io.massifdb.txnlayer.footprint.WriteBuffer;
+import io.massifdb.txnlayer.routing.Cancellation;
+import io.massifdb.txnlayer.routing.RoutedAnswer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes what was read valid at a later timestamp, or finds that it changed (R5), in one round.
+ * Spans are refreshed. Rows of which only the presence or some columns count are read again,
+ * beneath the transaction's own writes; as any read, that keeps later changes above the timestamp.
+ * A point whose row is also written with its S needs neither: its write is refused if the row
+ * changed. Confined to the transaction's thread.
+ */
+final class Refresher {
+  private static final Duration ASKING = Duration.ofMillis(200);
+
+  private final TransactionState state;
+
+  Refresher(TransactionState state) {
+    this.state = state;
+  }
+
+  /** True when every read is valid at {@code to}; throws when that could not be found out. */
+  boolean refresh(Timestamp to, @Nullable Cancellation cancellation) {
+    return refresh(to, false, List.of(), cancellation, List.of(), new TreeMap<>());
+  }
+
+  /** The same; if it needs a round, the keys are read in it too and put into {@code rows}. */
+  boolean refreshAndRead(Timestamp to, List<Key> keys, Map<Key, byte @Nullable []> rows) {
+    return refresh(to, false, List.of(), state.cancellation, keys, rows);
+  }
+
+  /**
+   * As {@link #refresh}, for a commit: rows whose write validates them are left out. Their intents
+   * are (or will be, in the same round) refused if a newer version exists.
+   */
+  boolean refreshForCommit(Timestamp to) {
+    if (!areUnchanged(state.checks.reads(), to)) {
+      state.checks.repeatAt(to);
+    }
+    ManyParents parents = state.manyParents;
+    // A parent may be the transaction's own, or one that it has deleted since.
+    if (!areUnchanged(parents.spans.all(), to)
+        && !parents.allPages(
+            keys -> missing(missing(keys, to, 0), to, Integer.MAX_VALUE).isEmpty())) {
+      return false;
+    }
+    parents.spans.allValidAt(to);
+    return refresh(
+        to,
+        true,
+        state.held.confirmations(),
+        isPatient() ? state.cancellation : null,
+        List.of(),
+        new TreeMap<>());
+  }
+
+  /** Clients at this level do not retry, so only a change counts as one. */
+  private boolean isPatient() {
+    return state.isolation == IsolationLevel.READ_COMMITTED;
+  }
+
+  private boolean areUnchanged(List<ReadSpan> reads, Timestamp to) {
+    List<Request> requests = new ArrayList<>();
+    for (ReadSpan read : reads) {
+      if (read.validAt().isBefore(to)) {
+        requests.add(new Request.Refresh(read.span(), read.validAt(), to));
+      }
+    }
+    return requests.isEmpty() || send(requests, to, 0, null, new TreeMap<>());
+  }
+
+  /** Whether all the refreshes pass, which need not be of reads of this transaction. */
+  boolean pass(List<Request> refreshes, Timestamp latest) {
+    return refreshes.isEmpty() || send(refreshes, latest, 0, state.cancellation, new TreeMap<>());
+  }
+
+  private List<Key> missing(List<Key> keys, Timestamp at, int position) {
+    Map<Key, byte @Nullable []> rows = new HashMap<>();
+    List<Request> gets = keys.stream().<Request>map(Request.Get::new).toList();
+    return !keys.isEmpty() && send(gets, at, position, state.cancellation, rows)
+        ? keys.stream().filter(key -> rows.get(key) == null).toList()
+        : keys;
+  }
+
+  private boolean refresh(
+      Timestamp to,
+      boolean writesValidate,
+      List<Request> confirmations,
+      @Nullable Cancellation cancellation,
+      List<Key> alsoRead,
+      Map<Key, byte @Nullable []> rows) {
+    List<Request> requests = new ArrayList<>(confirmations);
+    for (ReadSpan read : state.validatedReads()) {
+      if (read.validAt().isBefore(to) && !(writesValidate && isValidatedByWrite(read))) {
+        requests.add(
+            new Request.Refresh(read.span(), read.validAt(), to, /* ofLock= */ false, isPatient()));
+      }
+    }
+    List<PartialReads.Read> parts = new ArrayList<>();
+    for (PartialReads.Read read : state.partialReads.all()) {
+      if (read.validAt().isBefore(to)
+          && !(writesValidate && isValidatedByWrite(read.key(), read.validAt()))) {
+        parts.add(read);
+      }
+    }
+    List<Key> parents = new ArrayList<>();
+    state.present.forEach((key, seen) -> {
+      if (seen.isBefore(to)) {
+        parents.add(key);
+      }
+    });
+    if (!requests.isEmpty() || !parts.isEmpty() || !parents.isEmpty()) {
+      Set<Key> again = new TreeSet<>(alsoRead);
+      again.addAll(parents);
+      parts.forEach(read -> again.add(read.key()));
+      again.forEach(key -> requests.add(new Request.Get(key)));
+      if (!send(requests, to, 0, cancellation, rows)) {
+        return false;
+      }
+      if (!areStillPresent(parents, rows) || !areAlike(parts, rows)) {
+        askWhoChanged(parents, parts, rows, to, cancellation);
+        return false;
+      }
+    }
+    if (!writesValidate) {
+      state.reads.allValidAt(to);
+      state.guards.allValidAt(to);
+      state.partialReads.allValidAt(to);
+      parents.forEach(key -> state.present.put(key, to));
+    }
+    return true;
+  }
+
+  /** The change was found here, so the range has not told the session's account of its writer. */
+  private void askWhoChanged(
+      List<Key> parents,
+      List<PartialReads.Read> parts,
+      Map<Key, byte @Nullable []> rows,
+      Timestamp to,
+      @Nullable Cancellation cancellation) {
+    Stream<Request> gone =
+        parents.stream()
+            .filter(key -> rows.get(key) == null)
+            .map(key ->
+                new Request.Refresh(
+                    KeySpan.of(key), Objects.requireNonNull(state.present.get(key)), to));
+    Stream<Request> changed =
+        parts.stream()
+            .filter(read -> !read.holdsFor(rows.get(read.key())))
+            .map(read -> new Request.Refresh(KeySpan.of(read.key()), read.validAt(), to));
+    Request first = Stream.concat(gone, changed).findFirst().orElseThrow();
+    Work.waits().met(Contention.changed(first.span().start(), null));
+    TransactionHeader header =
+        new TransactionHeader(state.id(), state.anchor(), state.gateway.self(), to, 0);
+    var _ = state.gateway.sender().sendAcross(header, List.of(first), ASKING, cancellation);
+  }
+
+  private static boolean areStillPresent(List<Key> keys, Map<Key, byte @Nullable []> rows) {
+    return keys.stream().allMatch(key -> rows.get(key) != null);
+  }
+
+  private static boolean areAlike(List<PartialReads.Read> reads, Map<Key, byte @Nullable []> rows) {
+    return reads.stream().allMatch(read -> read.holdsFor(rows.get(read.key())));
+  }
+
+  /** False when a span has changed; what the gets find is put into {@code rows}. */
+  private boolean send(
+      List<Request> requests,
+      Timestamp at,
+      int position,
+      @Nullable Cancellation cancellation,
+      Map<Key, byte @Nullable []> rows) {
+    Gateway gateway = state.gateway;
+    Duration budget = gateway.limits().requestBudget();
+    state.writeThrough.awaitFlush();
+    TransactionHeader header =
+        new TransactionHeader(state.id(), state.anchor(), gateway.self(), at, position);
+    List<Request> rest = new ArrayList<>();
+    List<RoutedAnswer> answers =
+        isPatient()
+            ? state.sendPatiently(header, requests, cancellation)
+            : gateway.sender().sendAcross(header, requests, budget, cancellation);
+    for (RoutedAnswer routed : answers) {
+      if (routed.answer() instanceof Answer.Value row) {
+        rows.put(routed.request().span().start(), row.value());
+      } else if (routed.answer() instanceof Answer.Partial(Key resume)
+          && routed.request() instanceof Request.Refresh refresh) {
+        rest.add(refresh.over(new KeySpan(resume, refresh.span().end())));
+      } else if (!isValid(routed.answer())) {
+        return false;
+      }
+    }
+    return rest.isEmpty()
+        || isValid(new SpanSweep(gateway.sender(), header, budget, cancellation).run(rest));
+  }
+
+  private boolean isValid(Answer answer) {
+    if (answer instanceof Answer.Done) {
+      return true;
+    }
+    if (answer instanceof Answer.Unknown(String message)) {
+      throw new TransactionUnavailableException(message);
+    }
+    if (!(answer instanceof Answer.Refused refused)) {
+      throw new AssertionError("a refresh was answered " + answer);
+    }
+    return switch (refused.reason()) {
+      case CONFLICT, NEWER_VERSION, LOCK_NOT_AVAILABLE -> false;
+      case TOO_OLD, LOCK_TIMEOUT -> {
+        if (isPatient()) {
+          throw Refusals.exception(refused);
+        }
+        yield false;
+      }
+      case DEADLOCK, ABORTED, DESCRIPTOR_EXPIRED, DEADLINE, CANCELLED, TOO_LARGE, INVALID ->
+          throw Refusals.exception(refused);
+    };
+  }
+
+  /** Is the span a point whose buffered write carries an S at or below the read's? */
+  boolean isValidatedByWrite(ReadSpan read) {
+    return read.span().isPoint() && isValidatedByWrite(read.span().start(), read.validAt());
+  }
+
+  private boolean isValidatedByWrite(Key key, Timestamp validAt) {
+    WriteBuffer.Write write = state.buffer.visible(key, Integer.MAX_VALUE);
+    Timestamp readAt = write == null ? null : write.readAt();
+    return readAt != null && !readAt.isAfter(validAt);
+  }
+
+  /** The rows that may change without a conflict, as long as they stay what they were read for. */
+  Set<Key> looselyRead() {
+    Set<Key> keys = new TreeSet<>(state.present.keySet());
+    for (PartialReads.Read read : state.partialReads.all()) {
+      if (!isValidatedByWrite(read.key(), read.validAt())) {
+        keys.add(read.key());
+      }
+    }
+    return keys;
+  }
+}

@@ -1,0 +1,113 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.footprint.ReadSpans;
+import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks of constraints at READ COMMITTED, with what they read. A change there is no conflict: the
+ * checks run again at the commit's timestamp. As any read, that keeps later changes above it.
+ * Confined to the transaction's thread.
+ */
+final class RepeatableChecks {
+  /** More spans than these come from an index, where the checks of others lie elsewhere. */
+  private static final int TURNS_MAX = 16;
+
+  private final TransactionState state;
+  private final ReadSpans reads;
+  private final Set<Runnable> checks = new LinkedHashSet<>();
+  private int running;
+  private boolean takesGuards;
+  private long keptRows;
+
+  RepeatableChecks(TransactionState state) {
+    this.state = state;
+    this.reads = new ReadSpans(state.gateway.limits().readSpansMax());
+  }
+
+  void run(Runnable work, @Nullable Runnable again) {
+    if (again != null) {
+      checks.add(again);
+    }
+    running++;
+    try {
+      work.run();
+    } finally {
+      running--;
+    }
+  }
+
+  /** As {@link #run}, for work whose reads would be guards. They stay guards if memory is short. */
+  void runGuarding(Runnable work, int rows, @Nullable Runnable again) {
+    if (takesGuards
+        || state.isolation != IsolationLevel.READ_COMMITTED
+        || keptRows + rows > TransactionState.EXACT_ROWS_MAX) {
+      work.run();
+      return;
+    }
+    keptRows += rows;
+    takingGuards(() -> run(work, again));
+  }
+
+  private void takingGuards(Runnable work) {
+    takesGuards = true;
+    try {
+      work.run();
+    } finally {
+      takesGuards = false;
+    }
+  }
+
+  boolean takesGuards() {
+    return takesGuards;
+  }
+
+  void noteRead(KeySpan span) {
+    if (running > 0) {
+      reads.add(span, state.snapshot());
+    }
+  }
+
+  List<ReadSpan> reads() {
+    return reads.all();
+  }
+
+  /**
+   * Before the commit lays intents. Two transactions that each write where both have searched would
+   * wait for each other's intents when they repeat their checks, so they commit in turn. The lock
+   * is on a key that no row has.
+   */
+  void takeTurn() {
+    if (reads.isEmpty()) {
+      return;
+    }
+    List<Request> locks =
+        reads.all().stream()
+            .map(ReadSpan::span)
+            .filter(it ->
+                !it.isPoint() && !state.buffer.overlay(it, Integer.MAX_VALUE, 1, false).isEmpty())
+            .<Request>map(
+                it -> new Request.Get(it.start().next(), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
+            .toList();
+    if (!locks.isEmpty() && locks.size() <= TURNS_MAX) {
+      // The commit is as safe without its turn.
+      var _ = new LockingGets(state).send(state.header(), locks);
+    }
+  }
+
+  /** Throws the error of a check that fails there. */
+  void repeatAt(Timestamp at) {
+    reads.clear();
+    state.readingAt(
+        at, () -> takingGuards(() -> List.copyOf(checks).forEach(check -> run(check, null))));
+  }
+}

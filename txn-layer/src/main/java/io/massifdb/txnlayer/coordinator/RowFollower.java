@@ -1,0 +1,146 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockCondition;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.RowMovedException;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.footprint.MoveTraces;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the rows of one locking read through the changes of their keys. Confined to the
+ * transaction's thread.
+ */
+final class RowFollower {
+  private final TransactionState state;
+  private final SnapshotMover mover;
+  private final LockStrength lock;
+  private final WaitPolicy policy;
+  private final boolean searched;
+  private final Timestamp foundAt;
+  private final List<Stay> stays = new ArrayList<>();
+
+  /** No note says that the row moved from the key in this time. A null end is the present. */
+  private record Stay(Key key, Timestamp from, @Nullable Timestamp to) {}
+
+  /** {@code searched}: a row may match under another key, so it must not be lost. */
+  RowFollower(
+      TransactionState state,
+      SnapshotMover mover,
+      LockStrength lock,
+      WaitPolicy policy,
+      boolean searched) {
+    this.state = state;
+    this.mover = mover;
+    this.lock = lock;
+    this.policy = policy;
+    this.searched = searched && policy != WaitPolicy.SKIP_LOCKED;
+    this.foundAt = state.snapshot();
+  }
+
+  /**
+   * Locks the row and returns its present key; null if it is gone or was skipped. The answer holds
+   * only after {@link #finish}.
+   *
+   * @param first null if the read has locked the key itself
+   */
+  @Nullable Key follow(Key found, @Nullable Departure first) {
+    Key key = found;
+    Timestamp since = foundAt;
+    Departure departure = first;
+    while (departure != null) {
+      if (departure.fate() == RowFate.Gone.TO_OTHER_PARTITION) {
+        throw new RowMovedException();
+      }
+      if (!(departure.fate() instanceof RowFate.Moved(Key to))) {
+        if (departure.fate() == RowFate.Gone.UNKNOWN) {
+          vanished();
+        }
+        stays.add(new Stay(key, since, departure.at()));
+        return null;
+      }
+      stays.add(new Stay(key, since, new Timestamp(departure.at().value() - 1)));
+      key = to;
+      since = departure.at();
+      Answer answer = lock(new Request.Get(to, lock, policy, LockCondition.IF_SAME_ROW), since);
+      departure =
+          answer instanceof Answer.Outdated outdated ? outdated.departures().getFirst() : null;
+      if (departure == null && !isLocked(answer)) {
+        return null;
+      }
+    }
+    stays.add(new Stay(key, since, null));
+    return key;
+  }
+
+  /**
+   * A row is gone without a note. Its writer may be an older node, which leaves no trace either.
+   */
+  void vanished() {
+    if (searched && (!state.hasMoveTraces || state.mayRestart.getAsBoolean())) {
+      throw mover.conflict();
+    }
+  }
+
+  /**
+   * Moves the present past the locks. If a row has moved without a note, the statement runs again
+   * or fails.
+   */
+  void finish() {
+    if (stays.stream().noneMatch(it -> searched || it.to == null)) {
+      return;
+    }
+    state.advancePresent();
+    Timestamp present = state.atPresent(state::snapshot);
+    List<Request> traces = new ArrayList<>();
+    for (Stay stay : stays) {
+      Timestamp to = Objects.requireNonNullElse(stay.to, present);
+      if (searched && stay.from.isBefore(to) && TransactionState.isOfTable(stay.key)) {
+        traces.add(
+            new Request.Refresh(
+                KeySpan.of(MoveTraces.of(stay.key)),
+                stay.from,
+                to,
+                /* ofLock= */ false,
+                /* patient= */ true));
+      }
+    }
+    if (!new Refresher(state).pass(traces, present)) {
+      throw mover.conflict();
+    }
+  }
+
+  /** Reads at the row's arrival, so that the range tells of a later departure. */
+  private Answer lock(Request.Get get, Timestamp arrival) {
+    state.ahead.end();
+    state.watcher.locks(get.span());
+    state.advancePresent();
+    return state
+        .atPresent(() -> new LockingGets(state).send(state.header().at(arrival), List.of(get)))
+        .getFirst()
+        .answer();
+  }
+
+  private boolean isLocked(Answer answer) {
+    state.failIfCancelled();
+    if (answer instanceof Answer.Unknown(String message)) {
+      throw new TransactionUnavailableException(message);
+    }
+    if (answer instanceof Answer.Refused refused
+        && refused.reason() != Answer.Reason.NEWER_VERSION) {
+      throw Refusals.exception(refused);
+    }
+    return !(answer instanceof Answer.Value row) || row.value() != null;
+  }
+}

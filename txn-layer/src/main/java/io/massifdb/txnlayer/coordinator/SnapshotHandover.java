@@ -1,0 +1,27 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.port.GarbageHorizon;
+import io.massifdb.kvapi.port.TransactionStatusSource;
+import io.massifdb.txnlayer.ExportedSnapshot;
+import java.time.Duration;
+
+/**
+ * Passes a snapshot's protection from garbage collection from its exporter to an importer.
+ * Thread-safe.
+ */
+public record SnapshotHandover(GarbageHorizon horizon, TransactionStatusSource gateways) {
+  /**
+   * To be called once the importer is in this gateway's registry. Blocks.
+   *
+   * @return false when the exporter has ended or its node is gone
+   */
+  public boolean takeOver(ExportedSnapshot snapshot, Duration budget) {
+    // Asking registers the importer at once. An exporter that is open afterwards has left no gap.
+    var _ = horizon.oldestNeeded(budget);
+    return switch (gateways.standing(snapshot.gateway(), snapshot.exporter())) {
+      // A busy node must not fail a dump. If versions were collected, a read says so.
+      case ALIVE, SILENT -> true;
+      case ENDED, UNREACHABLE -> false;
+    };
+  }
+}

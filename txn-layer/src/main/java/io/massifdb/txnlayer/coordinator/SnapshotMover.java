@@ -1,0 +1,153 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.txnlayer.DeadlockException;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.StatementRetryException;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.TransactionException.Origin;
+import io.massifdb.txnlayer.TransactionRetryException;
+import io.massifdb.txnlayer.footprint.ReadSpans;
+import io.massifdb.txnlayer.routing.RangeLocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happens when a lock was granted on a row with a version newer than S (F33): the lock is kept
+ * and the transaction goes on at a fresh S', after what it read before was found valid there.
+ * Without it every waiter of a hot row would restart and queue again.
+ */
+final class SnapshotMover {
+  private static final int BROUGHT_MAX = 64;
+
+  /** So many earlier reads travel with each locking read at most. */
+  private static final int OFFERED_MAX = 16;
+
+  private final TransactionState state;
+  private final Refresher refresher;
+
+  SnapshotMover(TransactionState state, Refresher refresher) {
+    this.state = state;
+    this.refresher = refresher;
+  }
+
+  /** Moves S; throws when the transaction or the statement must be run again. */
+  void move() {
+    move(List.of(), LockStrength.NONE);
+  }
+
+  /** The rows under the keys, which are locked now, may come along into {@link LockedRows}. */
+  void move(List<Key> locked, LockStrength lock) {
+    switch (state.isolation) {
+      case SERIALIZABLE -> {
+        if (state.exported) {
+          throw conflict();
+        }
+        Timestamp fresh = state.draw();
+        List<Key> wanted =
+            state.writeThrough.hasBegun() || locked.size() > BROUGHT_MAX ? List.of() : locked;
+        Map<Key, byte @Nullable []> rows = new TreeMap<>();
+        if (!refresher.refreshAndRead(fresh, wanted, rows)) {
+          throw conflict();
+        }
+        state.lockedRows.moveTo(fresh);
+        state.moveSnapshot(fresh);
+        wanted.stream()
+            .filter(rows::containsKey)
+            .forEach(key -> state.lockedRows.keep(key, rows.get(key), lock, fresh));
+      }
+      // One snapshot for all: the first committer has won. But nobody has seen anything of it yet.
+      case REPEATABLE_READ -> {
+        if (state.hasRead) {
+          throw conflict();
+        }
+        state.moveSnapshot(state.draw());
+      }
+      case READ_COMMITTED -> {
+        if (state.readsPresent) {
+          state.advancePresent();
+        } else if (state.statementHasRead || state.keptSnapshot != null) {
+          throw conflict();
+        } else {
+          state.moveSnapshot(state.draw());
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the header for a locking read of the key. It lets the key's range move S, if that range
+   * can validate all earlier reads by itself.
+   */
+  TransactionHeader offerMove(TransactionHeader header, Key key) {
+    if (!restsOnFewSpans() || state.buffer.visible(key, Integer.MAX_VALUE) != null) {
+      return header;
+    }
+    RangeLocation range = state.gateway.sender().cache().find(key);
+    List<KeySpan> spans = new ArrayList<>();
+    for (ReadSpans.ReadSpan read : state.validatedReads()) {
+      if (range == null
+          || !range.descriptor().span().contains(read.span())
+          || !read.validAt().equals(header.readTimestamp())) {
+        return header;
+      }
+      spans.add(read.span());
+    }
+    return header.withEarlierReads(spans);
+  }
+
+  private boolean restsOnFewSpans() {
+    return state.isolation == IsolationLevel.SERIALIZABLE
+        && !state.readOnly
+        && !state.exported
+        && !state.hasStandIn()
+        && !state.writeThrough.hasBegun()
+        && state.present.isEmpty()
+        && state.partialReads.all().isEmpty()
+        && state.reads.size() <= OFFERED_MAX;
+  }
+
+  /** The range has taken the offer, and has found the earlier reads valid at the timestamp. */
+  void movedByRange(Timestamp fresh) {
+    state.reads.allValidAt(fresh);
+    state.guards.allValidAt(fresh);
+    state.lockedRows.moveTo(fresh);
+    state.moveSnapshot(fresh);
+  }
+
+  /** For a plain read, which can do without: false when S has to stay. */
+  boolean tryMove() {
+    if (state.exported || (state.isolation != IsolationLevel.SERIALIZABLE && state.hasRead)) {
+      return false;
+    }
+    Timestamp fresh = state.draw();
+    try {
+      if (!fresh.isBefore(state.limit.get()) || !refresher.refresh(fresh, state.cancellation)) {
+        return false;
+      }
+    } catch (DeadlockException _) {
+      return false; // the refresh waited for an intent, and has stopped
+    }
+    state.lockedRows.moveTo(fresh);
+    state.moveSnapshot(fresh);
+    return true;
+  }
+
+  /**
+   * A first statement is repeated with the lock in hand; a new attempt would queue again, and
+   * again.
+   */
+  TransactionException conflict() {
+    String message = "could not serialize access due to concurrent update";
+    return state.inFirstStatement || state.isolation == IsolationLevel.READ_COMMITTED
+        ? new StatementRetryException(message)
+        : new TransactionRetryException(message, Origin.CHANGE);
+  }
+}

@@ -1,0 +1,112 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.port.ReclaimedLock;
+import io.massifdb.kvapi.port.TransactionStatusSource;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.footprint.ReclaimHistory;
+import io.massifdb.txnlayer.leader.MessageCodec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/**
+ * The live transactions of this gateway, with the oldest snapshot each may still read. Lock tables
+ * ask whether a holder is among them (F34); garbage collection asks for the oldest. Thread-safe.
+ */
+public final class TransactionRegistry {
+  private final ConcurrentSkipListMap<TransactionId, Timestamp> live =
+      new ConcurrentSkipListMap<>();
+
+  private final Map<TransactionId, HeldLocks> locking = new ConcurrentSkipListMap<>();
+  private final Beginnings beginnings = new Beginnings();
+  private final ReclaimHistory reclaims = new ReclaimHistory();
+
+  void register(TransactionId id, Timestamp oldestSnapshot) {
+    live.put(id, oldestSnapshot);
+    beginnings.begun(id);
+  }
+
+  void deregister(TransactionId id) {
+    beginnings.ended(id);
+    live.remove(id);
+    locking.remove(id);
+  }
+
+  /** The transaction has got its first row lock. */
+  void registerLocks(TransactionId id, HeldLocks locks) {
+    if (live.containsKey(id)) {
+      locking.put(id, locks);
+    }
+  }
+
+  /** The row locks that the live transactions hold in the span. */
+  public List<ReclaimedLock> locksIn(KeySpan span) {
+    reclaims.add(span);
+    List<ReclaimedLock> locks = new ArrayList<>();
+    locking.forEach((id, held) -> held.addTo(locks, id, span));
+    return locks;
+  }
+
+  ReclaimHistory.Moment now() {
+    return reclaims.now();
+  }
+
+  List<Key> onlyLocked(TransactionId id, List<Key> rows) {
+    HeldLocks held = locking.get(id);
+    return held == null ? List.of() : rows.stream().filter(held::isOnlyLocked).toList();
+  }
+
+  /** To be called before a transaction is begun by a range; closed when it is registered. */
+  Beginnings.OnItsWay beginning() {
+    return beginnings.send();
+  }
+
+  public boolean isAlive(TransactionId id) {
+    // In this order: one that is registered in between is found by the second look.
+    return beginnings.mayHold(id) || live.containsKey(id);
+  }
+
+  public int size() {
+    return live.size();
+  }
+
+  /** The oldest begin or snapshot of a live transaction: nothing that it may read is garbage. */
+  public Optional<Timestamp> oldestNeeded() {
+    return live.entrySet().stream()
+        .map(entry -> Timestamp.min(entry.getKey().begin(), entry.getValue()))
+        .min(Timestamp::compareTo);
+  }
+
+  /** Serves channel TRANSACTION_STATUS. */
+  public Transport.Handler handler() {
+    return (from, payload, reply) -> {
+      TransactionId id;
+      KeySpan span;
+      List<Key> rows;
+      try {
+        rows = MessageCodec.statusRows(payload);
+        span = MessageCodec.locksSpan(payload);
+        id = MessageCodec.statusTransaction(payload);
+      } catch (RuntimeException e) {
+        reply.error("malformed status request");
+        return;
+      }
+      reply.ok(
+          span == null
+              ? MessageCodec.statusReply(isAlive(id), onlyLocked(id, rows))
+              : MessageCodec.locksReply(locksIn(span)));
+    };
+  }
+
+  /** Asks the registry of any node; in doubt a transaction is alive. */
+  public TransactionStatusSource statusSource(Transport transport, Clock clock) {
+    return new GatewayInquiries(this, transport, clock);
+  }
+}

@@ -1,0 +1,265 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Answer;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.txnlayer.ConditionFailedException;
+import io.massifdb.txnlayer.TransactionAbortedException;
+import io.massifdb.txnlayer.TransactionCancelledException;
+import io.massifdb.txnlayer.TransactionException;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import io.massifdb.txnlayer.cleanup.SpanSweep;
+import io.massifdb.txnlayer.footprint.WriteBuffer.Write;
+import io.massifdb.txnlayer.footprint.WrittenSpans;
+import io.massifdb.txnlayer.routing.Cancellation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes beyond the buffer's limit, laid as intents before the commit. The first flush creates a
+ * PENDING record in the command that lays the anchor's intent; heartbeats keep it alive. From then
+ * on the anchor is fixed, the commit takes two rounds, a result is good only while the record is
+ * known to be alive (F28), and a rollback to a savepoint trims the intents (F30).
+ *
+ * <p>One flush at a time runs in the background while the statement fills the next buffer. Every
+ * other request of the transaction waits for it first, and throws its error.
+ *
+ * <p>A flush that fails in any way dooms the transaction: some of its writes are perhaps on their
+ * way, at keys where nothing could stop them later. Only {@code rollback} is left then. Confined to
+ * the transaction's thread.
+ */
+final class WriteThrough {
+  private static final Duration WAIT_ROUND = Duration.ofSeconds(10);
+
+  /** Every batch of a flush carries them; with more, intents keep all their values instead. */
+  private static final int LIVE_SEQUENCES_MAX = 1_000;
+
+  private final TransactionState state;
+  private final WrittenSpans written = new WrittenSpans();
+  private @Nullable Key anchor;
+  private @Nullable Heartbeat heartbeat;
+  private @Nullable Running running;
+  private @Nullable String doom;
+  private Timestamp highest = Timestamp.ZERO;
+
+  /** A flush in the background. */
+  private record Running(CompletableFuture<Timestamp> done, Cancellation cancellation) {}
+
+  WriteThrough(TransactionState state) {
+    this.state = state;
+  }
+
+  boolean hasBegun() {
+    return anchor != null;
+  }
+
+  /** Where the record is; null before the first flush. */
+  @Nullable Key anchor() {
+    return anchor;
+  }
+
+  /** The largest timestamp of an intent: the commit is not below. */
+  Timestamp highest() {
+    return highest;
+  }
+
+  List<KeySpan> written() {
+    return written.all();
+  }
+
+  /** False when no flush has written the key. */
+  boolean mayHaveLaid(Key key) {
+    return written.cover(key);
+  }
+
+  void failIfDoomed() {
+    if (doom != null) {
+      throw new TransactionAbortedException("writing ahead of the commit failed before: " + doom);
+    }
+  }
+
+  /** Lays all that is buffered and waits for it. */
+  void flush() {
+    startFlush();
+    awaitFlush();
+  }
+
+  /** Waits for the flush before, then empties the buffer into a new one. */
+  void startFlush() {
+    startFlush(List.of());
+  }
+
+  /** Before a read that locks: turns the transaction's locks into intents if they are many. */
+  void limitLocks() {
+    if (state.hasLockIntents && state.held.areMany()) {
+      awaitFlush();
+      List<Request.Lock> locks = state.held.surplus();
+      if (!locks.isEmpty()) {
+        startFlush(locks);
+      }
+    }
+  }
+
+  /** The locks are in key order. */
+  private void startFlush(List<Request.Lock> locks) {
+    failIfDoomed();
+    awaitFlush();
+    if (state.buffer.isEmpty() && locks.isEmpty()) {
+      return;
+    }
+    Flush flush = takeBuffer(locks);
+    Running started = new Running(new CompletableFuture<>(), new Cancellation());
+    running = started;
+    state
+        .gateway
+        .scheduler()
+        .spawn(
+            "flush",
+            Work.inherit(() -> {
+              try {
+                started.done.complete(flush.run(state, started.cancellation));
+              } catch (RuntimeException | Error e) {
+                started.done.completeExceptionally(e);
+              }
+            }));
+  }
+
+  private Flush takeBuffer(List<Request.Lock> locks) {
+    TransactionHeader header = state.header(); // first: without a begin nothing can be abandoned
+    Key creates =
+        anchor != null ? null : state.buffer.isEmpty() ? locks.getFirst().key() : header.anchor();
+    if (creates != null) {
+      anchor = creates;
+      // Others meet the first intents long before the flush ends.
+      heartbeat = new Heartbeat(state.gateway, creates, header.id());
+      header = state.header();
+    }
+    NavigableSet<Integer> positions = state.positions();
+    List<List<Write>> layers = List.of(List.of());
+    if (!state.buffer.isEmpty()) {
+      layers = state.buffer.layers(positions);
+      written.add(
+          layers.getFirst(), state.buffer.firstSequence() - 1, state.buffer.position(), positions);
+    }
+    written.addLocks(locks.stream().map(Request.Lock::key).toList());
+    Map<Key, Timestamp> lockedSince = state.held.handToIntents(layers.getFirst(), locks);
+    state.buffer.forgetSent();
+    List<Integer> live = positions.size() > LIVE_SEQUENCES_MAX ? List.of() : List.copyOf(positions);
+    return new Flush(header.withLiveSequences(live), layers, locks, lockedSince, creates);
+  }
+
+  /** Returns when all writes that left the buffer are in place. */
+  void awaitFlush() {
+    Running flush = running;
+    if (flush == null) {
+      return;
+    }
+    failIfDoomed();
+    doom = "it was cancelled"; // unless the wait ends well
+    if (!await(flush.done)) {
+      flush.cancellation.cancel();
+      throw new TransactionCancelledException("canceling statement due to user request");
+    }
+    if (!flush.done.isCompletedExceptionally()) {
+      highest = Timestamp.max(highest, flush.done.resultNow());
+      running = null;
+      state.held.intentsAreLaid();
+      doom = null;
+      return;
+    }
+    Throwable failure = flush.done.exceptionNow();
+    doom = failure instanceof TransactionException known ? known.text() : failure.toString();
+    if (failure instanceof Error error) {
+      throw error;
+    }
+    if (failure instanceof ConditionFailedException && !highest.equals(Timestamp.ZERO)) {
+      // The row may only be there because an abort has taken back an earlier flush's deletion
+      // (F28).
+      requireAlive();
+    }
+    throw (RuntimeException) failure;
+  }
+
+  /** False if the statement was cancelled first. */
+  private boolean await(CompletableFuture<?> done) {
+    Cancellation.enter(state.cancellation);
+    try {
+      while (!done.isDone() && !state.cancellation.isCancelled()) {
+        var _ = state.gateway.clock().await(done, WAIT_ROUND);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      Cancellation.exit(state.cancellation);
+    }
+    return done.isDone();
+  }
+
+  /** Takes back the writes after a position from what was laid. */
+  void trim(int above) {
+    failIfDoomed();
+    List<Request> requests = new ArrayList<>();
+    for (KeySpan span : written.takeAfter(above)) {
+      requests.add(new Request.TrimIntents(span, above, state.buffer.position()));
+    }
+    if (requests.isEmpty()) {
+      return;
+    }
+    awaitFlush();
+    doom = "a rollback to a savepoint did not finish"; // unless it does
+    Gateway gateway = state.gateway;
+    Answer answer =
+        new SpanSweep(gateway.sender(), state.lastHeader(), gateway.limits().requestBudget(), null)
+            .run(requests);
+    if (!(answer instanceof Answer.Done)) {
+      throw new TransactionUnavailableException(String.valueOf(answer));
+    }
+    doom = null;
+  }
+
+  /**
+   * After a read, before its result goes anywhere: the intents that it looked through were still
+   * there, or this throws (F28).
+   */
+  void requireAlive() {
+    Heartbeat beating = heartbeat;
+    if (beating != null) {
+      beating.requireAlive(state.deadline(), state.cancellation);
+    }
+  }
+
+  void stopHeartbeat() {
+    Heartbeat beating = heartbeat;
+    heartbeat = null;
+    if (beating != null) {
+      beating.close();
+    }
+  }
+
+  /**
+   * The transaction rolls back: the record becomes ABORTED and the intents go, in the background.
+   */
+  void abandon() {
+    Key at = anchor;
+    stopHeartbeat();
+    if (at == null) {
+      return;
+    }
+    Running flush = running;
+    if (flush != null) {
+      flush.cancellation.cancel();
+    }
+    CompletableFuture<?> quiet =
+        flush == null ? CompletableFuture.completedFuture(null) : flush.done;
+    state.gateway.cleanup().abandoned(state.lastHeader(), at, written(), quiet);
+  }
+}

@@ -1,0 +1,51 @@
+package io.massifdb.txnlayer.footprint;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.txnlayer.PartOfRow;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rows of which a serializable transaction has read some columns only. Such a read holds at a later
+ * timestamp if the row, read again there, has the same in them (ADR 0062). Confined to the
+ * transaction's thread.
+ */
+public final class PartialReads {
+  private static final int READS_MAX = 256;
+  private static final long BYTES_MAX = 1 << 20;
+
+  private final List<Read> reads = new ArrayList<>();
+  private long bytes;
+
+  public record Read(Key key, byte[] seen, PartOfRow part, Timestamp validAt) {
+    public boolean holdsFor(byte @Nullable [] now) {
+      return now != null && (Arrays.equals(seen, now) || part.isSame(seen, now));
+    }
+  }
+
+  /** False when there is no room: the read has to count as one of the whole row. */
+  public boolean add(Read read) {
+    if (reads.size() == READS_MAX || bytes + read.seen().length > BYTES_MAX) {
+      return false;
+    }
+    bytes += read.seen().length;
+    return reads.add(read);
+  }
+
+  public List<Read> all() {
+    return reads;
+  }
+
+  public void allValidAt(Timestamp at) {
+    reads.replaceAll(
+        it -> new Read(it.key(), it.seen(), it.part(), Timestamp.max(it.validAt(), at)));
+  }
+
+  public void clear() {
+    reads.clear();
+    bytes = 0;
+  }
+}
