@@ -2,13 +2,12 @@ package io.massifdb.catalog;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.CatalogDependencies.Question;
 import io.massifdb.catalog.LookupKey.Kind;
-import io.massifdb.catalog.dependency.CatalogDependencies;
-import io.massifdb.catalog.dependency.CatalogDependencies.Question;
-import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -16,7 +15,6 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -361,7 +359,7 @@ public final class CatalogSnapshot {
   }
 
   /// The relations of a schema whose names differ from this one in leading underscores at most.
-  List<Relation> namedAlike(long schemaId, String name) {
+  public List<Relation> namedAlike(long schemaId, String name) {
     noteEverything();
     return Stream.of(Kind.RELATION_NAME, Kind.UNDERSCORED)
         .map(kind -> new LookupKey(kind, schemaId, LookupKey.stem(name)))

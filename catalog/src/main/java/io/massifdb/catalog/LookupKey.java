@@ -1,6 +1,5 @@
 package io.massifdb.catalog;
 
-import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;

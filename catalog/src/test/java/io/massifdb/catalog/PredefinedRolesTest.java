@@ -2,8 +2,8 @@ package io.massifdb.catalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import org.junit.jupiter.api.Test;
 

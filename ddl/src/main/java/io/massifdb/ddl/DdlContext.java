@@ -1,10 +1,6 @@
 package io.massifdb.ddl;
 
-import io.massifdb.catalog.CatalogCollations;
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.CatalogTypes;
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -15,11 +11,15 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogCollations;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;

@@ -60,7 +60,7 @@ import io.massifdb.execution.write.partition.PartitionedWriteOperator;
 import io.massifdb.execution.write.step.MergeOperator;
 import io.massifdb.execution.write.step.StepRows;
 import io.massifdb.execution.write.step.StepsOperator;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.PhysicalPlan;

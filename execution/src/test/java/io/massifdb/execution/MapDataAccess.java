@@ -1,7 +1,7 @@
 package io.massifdb.execution;
 
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.program.ScanProgramEvaluator;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;

@@ -2,15 +2,15 @@ package io.massifdb.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.BatchCodec;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;

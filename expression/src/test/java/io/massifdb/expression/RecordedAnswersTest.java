@@ -2,14 +2,15 @@ package io.massifdb.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.codec.ExpressionCodec;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.eval.Evaluator;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package io.massifdb.pgwire;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.auth.Authentication;
-import io.massifdb.pgwire.auth.PasswordExchange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

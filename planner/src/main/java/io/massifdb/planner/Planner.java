@@ -3,7 +3,7 @@ package io.massifdb.planner;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.dml.DmlPlanner;

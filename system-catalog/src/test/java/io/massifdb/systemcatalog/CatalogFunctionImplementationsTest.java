@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.database.ConstraintView;
@@ -111,9 +111,9 @@ class CatalogFunctionImplementationsTest {
           }
         };
     Object oid =
-        io.massifdb.expression.text.TextParser.parse("\"Odd Name\"", SqlType.REGCLASS, context);
+        io.massifdb.expression.datatype.TextParser.parse("\"Odd Name\"", SqlType.REGCLASS, context);
     assertThat(oid).isEqualTo(16474L);
-    assertThat(io.massifdb.expression.text.TextFormat.format(oid, SqlType.REGCLASS, context))
+    assertThat(io.massifdb.expression.datatype.TextFormat.format(oid, SqlType.REGCLASS, context))
         .isEqualTo("\"Odd Name\"");
   }
 }

@@ -2,8 +2,8 @@ package io.massifdb.systemcatalog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;

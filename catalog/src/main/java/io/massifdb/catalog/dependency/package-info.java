@@ -1,4 +1,4 @@
-/** What relies on the objects of the catalog: stored definitions, and cached plans. */
+/// The references by id in the text of stored definitions.
 @NullMarked
 package io.massifdb.catalog.dependency;
 

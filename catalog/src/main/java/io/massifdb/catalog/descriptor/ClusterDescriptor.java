@@ -1,7 +1,5 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.zone.ZoneConfiguration;
-
 /// What the catalog says of the cluster as a whole. There is one at most, and it is stored only
 /// once something is set.
 ///

@@ -2,12 +2,9 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.privilege.DefaultPrivileges;
-import io.massifdb.catalog.privilege.LanguagePrivileges;
-import io.massifdb.catalog.privilege.Privilege;
-import io.massifdb.catalog.zone.ZoneConfiguration;
-import io.massifdb.expression.type.UserCasts;
+import io.massifdb.catalog.grant.DefaultPrivileges;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.datatype.UserCasts;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.expression.codec.Shards;
+import io.massifdb.expression.function.hash.Shards;
 import java.util.List;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.massifdb.catalog.descriptor;
 
 import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.inverted.OperatorClasses;
 import io.massifdb.expression.inverted.ScalarTerms;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.registry.OperatorClasses;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

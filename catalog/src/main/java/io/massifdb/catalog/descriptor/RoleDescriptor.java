@@ -2,7 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.privilege.Membership;
+import io.massifdb.catalog.grant.Membership;
 import io.massifdb.catalog.privilege.Rights;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,9 +1,8 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.routine.AggregateParts;
 import io.massifdb.catalog.routine.RoutineBody;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;

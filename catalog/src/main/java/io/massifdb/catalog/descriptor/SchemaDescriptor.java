@@ -3,7 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import java.util.List;
 
 /// A schema of one database. `pg_catalog` and `information_schema` have no descriptor: they are

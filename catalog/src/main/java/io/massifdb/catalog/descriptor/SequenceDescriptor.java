@@ -2,7 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import java.util.List;
 import java.util.function.Consumer;
 

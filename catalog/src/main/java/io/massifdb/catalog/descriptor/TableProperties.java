@@ -1,7 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.privilege.Privilege;
-import io.massifdb.catalog.zone.ZoneConfiguration;
+import io.massifdb.catalog.grant.Privilege;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +44,7 @@ public record TableProperties(
           Partitioning.NONE);
 
   /// Of a release before triggers.
-  TableProperties(
+  public TableProperties(
       OnCommit onCommit,
       boolean populated,
       List<Comment> comments,

@@ -1,6 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

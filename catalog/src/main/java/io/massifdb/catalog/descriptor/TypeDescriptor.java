@@ -3,7 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;

@@ -1,4 +1,4 @@
-/** One immutable record per kind of object, and their bytes. Start at {@link TableDescriptor}. */
+/// One immutable record per kind of object. Start at [TableDescriptor].
 @NullMarked
 package io.massifdb.catalog.descriptor;
 

@@ -1,6 +1,6 @@
 package io.massifdb.catalog.layout;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 
 /// How the hidden column of an index's expression or predicate is computed.
 ///

@@ -1,15 +1,15 @@
 package io.massifdb.catalog.layout;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.KeyWriter;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.inverted.ScalarTerms;
 import io.massifdb.expression.inverted.TermQuery;
 import io.massifdb.expression.inverted.TermScheme;

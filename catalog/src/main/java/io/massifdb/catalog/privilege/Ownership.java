@@ -1,6 +1,5 @@
 package io.massifdb.catalog.privilege;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
@@ -11,7 +10,8 @@ import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.collect.Each;
 import java.util.Collection;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.massifdb.catalog.privilege;
 
 import static io.massifdb.catalog.descriptor.RoleDescriptor.DATABASE_OWNER_ID;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -13,6 +13,9 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.grant.Membership;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayDeque;

@@ -1,4 +1,4 @@
-/** Grants and memberships, and the {@link Rights} that a role has through them. */
+/// The [Rights] that a role has through ownership, grants and memberships.
 @NullMarked
 package io.massifdb.catalog.privilege;
 

@@ -1,4 +1,4 @@
-/// The parts of a function, a procedure or an aggregate, and how [CatalogRoutines] finds one.
+/// The parameters and the body of a function, a procedure or an aggregate.
 @NullMarked
 package io.massifdb.catalog.routine;
 

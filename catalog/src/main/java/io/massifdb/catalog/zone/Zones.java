@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.ZoneConfiguration;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.kvapi.placement.Placement;

@@ -2,8 +2,8 @@ package io.massifdb.ddl.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.cluster.archive.DataFile;
 import io.massifdb.ddl.proto.BackupProto;
 import io.massifdb.ddl.proto.BackupProto.BackupManifest;

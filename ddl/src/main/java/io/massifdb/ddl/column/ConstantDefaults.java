@@ -1,11 +1,11 @@
 package io.massifdb.ddl.column;
 
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextParser;
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Expr;

@@ -2,7 +2,7 @@ package io.massifdb.ddl.column;
 
 import static io.massifdb.ddl.DdlContext.column;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;

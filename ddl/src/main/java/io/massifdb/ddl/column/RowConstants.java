@@ -1,12 +1,12 @@
 package io.massifdb.ddl.column;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.CatalogTypes;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.expression.SqlException;

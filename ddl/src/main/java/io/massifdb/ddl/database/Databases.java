@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.role.LoginOptions;

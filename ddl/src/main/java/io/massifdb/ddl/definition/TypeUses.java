@@ -1,7 +1,7 @@
 package io.massifdb.ddl.definition;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
@@ -12,12 +12,12 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.UserValues;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.UserValues;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

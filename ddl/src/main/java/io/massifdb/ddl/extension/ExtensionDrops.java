@@ -1,19 +1,19 @@
 package io.massifdb.ddl.extension;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Installations;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.extension.InstalledExtension;
-import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.cascade.Dependencies;
 import io.massifdb.ddl.definition.Dependents;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.systemcatalog.dependency.DependencyGraph;
 import io.massifdb.systemcatalog.dependency.Referenced;
 import java.util.Comparator;

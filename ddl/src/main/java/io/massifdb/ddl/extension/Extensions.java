@@ -2,13 +2,13 @@ package io.massifdb.ddl.extension;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Installations;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.extension.InstalledExtension;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
@@ -17,7 +17,7 @@ import io.massifdb.ddl.cascade.CompositeCascades;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;

@@ -1,6 +1,6 @@
 package io.massifdb.ddl.extension;
 
-import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

@@ -2,7 +2,6 @@ package io.massifdb.ddl.grant;
 
 import static io.massifdb.ddl.DdlContext.last;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
@@ -13,9 +12,10 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.privilege.DefaultPrivileges;
-import io.massifdb.catalog.privilege.DefaultPrivileges.Kind;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.DefaultPrivileges;
+import io.massifdb.catalog.grant.DefaultPrivileges.Kind;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;

@@ -1,7 +1,7 @@
 package io.massifdb.ddl.grant;
 
 import io.massifdb.catalog.descriptor.Owner;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import java.util.List;
 import java.util.Set;
 

@@ -1,7 +1,7 @@
 package io.massifdb.ddl.grant;
 
 import io.massifdb.catalog.descriptor.Owner;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

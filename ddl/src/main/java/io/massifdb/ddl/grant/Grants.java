@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -11,8 +12,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.privilege.LanguagePrivileges;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;

@@ -13,7 +13,7 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.HashSet;

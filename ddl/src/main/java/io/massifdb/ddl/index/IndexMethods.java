@@ -1,16 +1,16 @@
 package io.massifdb.ddl.index;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.inverted.OperatorClasses;
 import io.massifdb.expression.inverted.ScalarTerms;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;

@@ -3,13 +3,13 @@ package io.massifdb.ddl.index;
 import static io.massifdb.ddl.DdlContext.last;
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;

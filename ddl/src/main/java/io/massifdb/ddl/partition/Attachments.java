@@ -2,9 +2,8 @@ package io.massifdb.ddl.partition;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -14,6 +13,7 @@ import io.massifdb.catalog.descriptor.PartitionBound;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;

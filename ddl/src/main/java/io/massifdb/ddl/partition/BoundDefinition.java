@@ -1,6 +1,6 @@
 package io.massifdb.ddl.partition;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.PartitionBound;
 import io.massifdb.catalog.descriptor.PartitionBound.Limit;
@@ -11,9 +11,9 @@ import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.PartitionClauses.Bound;
 import io.massifdb.sqlfrontend.tree.Statement;

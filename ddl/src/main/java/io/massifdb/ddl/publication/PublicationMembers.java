@@ -1,6 +1,5 @@
 package io.massifdb.ddl.publication;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
@@ -10,6 +9,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;

@@ -1,6 +1,5 @@
 package io.massifdb.ddl.restore;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.SystemSchemas;
@@ -9,6 +8,7 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.zone.Zones;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

@@ -1,16 +1,16 @@
 package io.massifdb.ddl.restore;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.codec.DescriptorIdCodec;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorIdCodec;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RangeDefinition;

@@ -2,7 +2,7 @@ package io.massifdb.ddl.restore;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.cluster.archive.DataFile;
 import io.massifdb.cluster.archive.Seal;
 import io.massifdb.ddl.backup.BackupScope;

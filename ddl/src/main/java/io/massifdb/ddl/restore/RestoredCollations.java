@@ -1,10 +1,10 @@
 package io.massifdb.ddl.restore;
 
-import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DefinedCollation;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.name.CatalogCollations;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

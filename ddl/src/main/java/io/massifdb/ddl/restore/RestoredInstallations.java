@@ -2,11 +2,11 @@ package io.massifdb.ddl.restore;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Installations;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.extension.InstalledExtension;
-import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

@@ -1,8 +1,8 @@
 package io.massifdb.ddl.role;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Publication;
 import io.massifdb.catalog.descriptor.Relation;
@@ -12,9 +12,9 @@ import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.extension.Installations;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Ownership;
-import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.DefaultGrants;

@@ -3,9 +3,9 @@ package io.massifdb.ddl.role;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.privilege.Membership;
-import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.catalog.grant.Membership;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;

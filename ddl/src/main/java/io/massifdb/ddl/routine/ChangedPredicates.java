@@ -1,7 +1,7 @@
 package io.massifdb.ddl.routine;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;

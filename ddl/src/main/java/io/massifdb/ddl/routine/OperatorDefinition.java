@@ -2,15 +2,15 @@ package io.massifdb.ddl.routine;
 
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineBody;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.function.OperatorFunctions;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import java.util.List;
 import java.util.Objects;

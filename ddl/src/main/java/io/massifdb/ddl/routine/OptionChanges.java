@@ -2,8 +2,8 @@ package io.massifdb.ddl.routine;
 
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

@@ -1,14 +1,14 @@
 package io.massifdb.ddl.routine;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor.Kind;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineBody;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.catalog.routine.RoutineParameter.Mode;
 import io.massifdb.ddl.DdlContext;

@@ -1,7 +1,7 @@
 package io.massifdb.ddl.routine;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.ddl.DdlContext;

@@ -3,8 +3,8 @@ package io.massifdb.ddl.statement;
 import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.extension.Extensions;

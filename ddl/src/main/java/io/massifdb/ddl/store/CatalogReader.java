@@ -2,7 +2,7 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;

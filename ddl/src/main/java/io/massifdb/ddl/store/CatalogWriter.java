@@ -2,12 +2,12 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Ownership;
-import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;

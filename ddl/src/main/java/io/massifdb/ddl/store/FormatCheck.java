@@ -1,17 +1,17 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.DescriptorChange;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.codec.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorFormatCodec;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.kvapi.FormatFeature;

@@ -2,13 +2,13 @@ package io.massifdb.ddl.table;
 
 import static io.massifdb.ddl.DdlContext.last;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.GeneratedNames;
@@ -18,7 +18,7 @@ import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;

@@ -1,14 +1,14 @@
 package io.massifdb.ddl.trigger;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;

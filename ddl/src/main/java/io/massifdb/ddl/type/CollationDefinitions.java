@@ -2,21 +2,21 @@ package io.massifdb.ddl.type;
 
 import static io.massifdb.ddl.DdlContext.last;
 
-import io.massifdb.catalog.CatalogCollations;
-import io.massifdb.catalog.CatalogCollations.Found;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DefinedCollation;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.name.CatalogCollations;
+import io.massifdb.catalog.name.CatalogCollations.Found;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.systemcatalog.dependency.DependencyGraph;

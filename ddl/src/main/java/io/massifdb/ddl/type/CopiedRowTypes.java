@@ -1,10 +1,10 @@
 package io.massifdb.ddl.type;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

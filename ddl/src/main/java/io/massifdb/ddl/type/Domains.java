@@ -2,7 +2,7 @@ package io.massifdb.ddl.type;
 
 import static io.massifdb.ddl.DdlContext.last;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -16,7 +16,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collation.AsciiFunctions;
+import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.Ignored;

@@ -12,7 +12,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RangeDefinition.Identity;
 import io.massifdb.expression.type.SqlType;

@@ -2,8 +2,7 @@ package io.massifdb.ddl.view;
 
 import static io.massifdb.ddl.DdlContext.last;
 
-import io.massifdb.catalog.CatalogNames;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -11,6 +10,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.Definitions;

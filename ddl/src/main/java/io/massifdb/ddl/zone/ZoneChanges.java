@@ -1,11 +1,11 @@
 package io.massifdb.ddl.zone;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.zone.ZoneConfiguration;
+import io.massifdb.catalog.descriptor.ZoneConfiguration;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.zone.Zones;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;

@@ -3,14 +3,14 @@ package io.massifdb.ddl.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;

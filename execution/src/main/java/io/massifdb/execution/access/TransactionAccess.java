@@ -3,7 +3,7 @@ package io.massifdb.execution.access;
 import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.usage.TableUsage;
-import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;

@@ -3,7 +3,7 @@ package io.massifdb.execution.bulk;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;

@@ -7,7 +7,7 @@ import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.Exclusion;
 import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;

@@ -7,7 +7,7 @@ import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.execution.spill.Workspace;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.systemcatalog.SystemTables;

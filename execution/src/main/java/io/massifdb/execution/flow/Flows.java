@@ -2,7 +2,7 @@ package io.massifdb.execution.flow;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;

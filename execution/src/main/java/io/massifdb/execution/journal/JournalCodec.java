@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.execution.proto.JournalProto;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;

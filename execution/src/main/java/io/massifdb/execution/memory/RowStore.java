@@ -1,7 +1,7 @@
 package io.massifdb.execution.memory;
 
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;

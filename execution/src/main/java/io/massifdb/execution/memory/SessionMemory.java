@@ -2,8 +2,8 @@ package io.massifdb.execution.memory;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.memory.MemoryAccount;
+import io.massifdb.expression.value.Footprint;
 import java.util.AbstractList;
 import java.util.IdentityHashMap;
 import java.util.List;

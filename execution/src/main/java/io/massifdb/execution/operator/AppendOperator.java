@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,9 +1,9 @@
 package io.massifdb.execution.operator;
 
 import com.google.common.collect.Lists;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.eval.CompiledExpression;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.hashtable.KeyFilter;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyFilter;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
-import io.massifdb.expression.eval.ConditionOrder;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.tree.ConditionOrder;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.ExpressionTree;

@@ -1,11 +1,11 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.Function.CallSite;
-import io.massifdb.expression.function.Function.Scalar;
-import io.massifdb.expression.function.Function.SetReturning;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.call.Function.CallSite;
+import io.massifdb.expression.call.Function.Scalar;
+import io.massifdb.expression.call.Function.SetReturning;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import java.util.Collections;
 import java.util.Iterator;

@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;

@@ -1,9 +1,9 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Pruning;
 import org.jspecify.annotations.Nullable;

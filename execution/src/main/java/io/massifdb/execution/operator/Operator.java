@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator;
 
+import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyFilter;
 import org.jspecify.annotations.Nullable;
 
 /// One step of a running plan. Used by one thread: `open`, then `next` until it gives null, then

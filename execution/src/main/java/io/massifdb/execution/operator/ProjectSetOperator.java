@@ -1,8 +1,8 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.ClosableRows;
+import io.massifdb.expression.call.ClosableRows;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.PhysicalPlan.ProjectSet;

@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.expression.hashtable.KeyFilter;
 
 /// Rows of which a join may need a few only.
 public interface Restrictable {

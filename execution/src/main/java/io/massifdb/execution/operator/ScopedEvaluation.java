@@ -1,16 +1,16 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.RoutinePort;
-import io.massifdb.expression.function.system.AdvisoryLocks;
-import io.massifdb.expression.function.system.Backends;
-import io.massifdb.expression.function.system.CatalogFunctionPort;
-import io.massifdb.expression.function.system.CursorPositions;
-import io.massifdb.expression.function.system.LargeObjects;
-import io.massifdb.expression.function.system.Notifications;
-import io.massifdb.expression.function.system.SequenceAccess;
-import io.massifdb.expression.function.system.SlotAccess;
-import io.massifdb.expression.text.TextStyle;
+import io.massifdb.expression.call.AdvisoryLocks;
+import io.massifdb.expression.call.Backends;
+import io.massifdb.expression.call.CatalogFunctionPort;
+import io.massifdb.expression.call.CursorPositions;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.LargeObjects;
+import io.massifdb.expression.call.Notifications;
+import io.massifdb.expression.call.RoutinePort;
+import io.massifdb.expression.call.SequenceAccess;
+import io.massifdb.expression.call.SlotAccess;
+import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.zone.Zone;
 import java.util.List;
 import java.util.Map;

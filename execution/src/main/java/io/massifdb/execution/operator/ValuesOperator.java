@@ -1,9 +1,9 @@
 package io.massifdb.execution.operator;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.eval.CompiledExpression;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;

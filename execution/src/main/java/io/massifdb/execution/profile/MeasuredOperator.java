@@ -1,8 +1,8 @@
 package io.massifdb.execution.profile;
 
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyFilter;
 import io.massifdb.planner.plan.PhysicalPlan;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.spill.Workspace;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.reference;
 
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;

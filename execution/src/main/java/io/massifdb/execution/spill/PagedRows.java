@@ -1,9 +1,9 @@
 package io.massifdb.execution.spill;
 
 import io.massifdb.execution.operator.BatchBuilder;
-import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.memory.MemoryAccount;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Footprint;
 import io.massifdb.expression.vector.Batch;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.spill;
 
 import io.massifdb.execution.memory.MemoryBudget;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 
 /// The resources with which a statement keeps rows: its memory, the disk for what does not fit, and
 /// the evaluation context that tells whether the statement was cancelled.

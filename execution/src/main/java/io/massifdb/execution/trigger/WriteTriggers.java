@@ -5,7 +5,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.planner.plan.WriteDuties;

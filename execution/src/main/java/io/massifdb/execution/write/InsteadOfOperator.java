@@ -7,7 +7,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.row.RowConstraints;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;

@@ -1,10 +1,11 @@
 package io.massifdb.expression.aggregate;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.expression.vector.Accumulator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BinaryOperator;

@@ -1,6 +1,7 @@
 package io.massifdb.expression.aggregate;
 
-import io.massifdb.expression.memory.Footprint;
+import io.massifdb.expression.value.Footprint;
+import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.massifdb.expression.aggregate;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.json.JsonFunctions;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;

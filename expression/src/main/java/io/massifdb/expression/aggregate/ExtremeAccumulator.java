@@ -1,6 +1,6 @@
 package io.massifdb.expression.aggregate;
 
-import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.type.SqlType;
 
 /// min and max.

@@ -4,6 +4,7 @@ import io.massifdb.expression.function.math.ArithmeticFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.DoubleVector;
 import io.massifdb.expression.vector.Vector;

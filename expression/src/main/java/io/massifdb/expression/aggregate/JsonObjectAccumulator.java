@@ -2,9 +2,9 @@ package io.massifdb.expression.aggregate;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.json.JsonFunctions;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;

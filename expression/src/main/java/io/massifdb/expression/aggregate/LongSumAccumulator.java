@@ -1,7 +1,8 @@
 package io.massifdb.expression.aggregate;
 
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;

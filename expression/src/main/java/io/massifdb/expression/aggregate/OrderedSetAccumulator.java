@@ -2,9 +2,9 @@ package io.massifdb.expression.aggregate;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datatype.Comparisons;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.function.datetime.DateTimeFunctions;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;

@@ -1,4 +1,4 @@
-/** Aggregate functions. An {@link Accumulator} holds the state of one aggregate for many groups. */
+/// Aggregate functions and their accumulators.
 @NullMarked
 package io.massifdb.expression.aggregate;
 

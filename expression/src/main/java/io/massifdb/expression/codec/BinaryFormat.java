@@ -2,14 +2,17 @@ package io.massifdb.expression.codec;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.json.JsonPathParser;
-import io.massifdb.expression.function.json.JsonPathText;
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.network.NetworkFormat;
+import io.massifdb.expression.json.JsonPathParser;
+import io.massifdb.expression.json.JsonPathText;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.memory.LongLoop;
-import io.massifdb.expression.text.JsonText;
 import io.massifdb.expression.text.TextEncoding;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.DataType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -29,9 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// PostgreSQL's binary wire forms (`typsend`, `typreceive`).
 public final class BinaryFormat {
   /// Days and µs from 1970 to 2000, where PostgreSQL counts from.
-  static final long EPOCH_DAYS = 10_957;
+  public static final long EPOCH_DAYS = 10_957;
 
-  static final long EPOCH_MICROS = EPOCH_DAYS * DateTimes.MICROS_PER_DAY;
+  public static final long EPOCH_MICROS = EPOCH_DAYS * DateTimes.MICROS_PER_DAY;
   private static final int POSITIVE = 0;
   private static final int NEGATIVE = 0x4000;
   private static final int NAN = 0xC000;

@@ -1,8 +1,8 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.DataType;
-import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

@@ -2,7 +2,9 @@ package io.massifdb.expression.codec;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -63,7 +65,7 @@ public final class KeyReader {
   }
 
   /// Sets a row of a vector of the column's type.
-  void readInto(KeyColumn column, Vector target, int at) {
+  public void readInto(KeyColumn column, Vector target, int at) {
     if (!(target instanceof LongVector longs) || column.type().kind() == TypeKind.BOOLEAN) {
       target.set(at, read(column));
       return;

@@ -2,9 +2,10 @@ package io.massifdb.expression.codec;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.JsonText;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.collation.KeyOrder;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

@@ -1,5 +1,6 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Interval;

@@ -2,6 +2,7 @@ package io.massifdb.expression.codec;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.vector.BytesVector;
@@ -64,7 +65,7 @@ public final class RowReader {
   }
 
   /// A reader of the same columns, for another thread.
-  RowReader(RowReader other) {
+  public RowReader(RowReader other) {
     this.layout = other.layout;
     this.wanted = other.wanted;
     this.places = other.places;
@@ -83,7 +84,7 @@ public final class RowReader {
   }
 
   /// Sets a place in each vector; it must be below the vector's size and never have been NULL.
-  void read(byte[] row, Vector[] vectors, int at) {
+  public void read(byte[] row, Vector[] vectors, int at) {
     open(row);
     for (int i = 0; i < wanted.length; i++) {
       set(row, i, vectors[i], at);
@@ -91,7 +92,7 @@ public final class RowReader {
   }
 
   /// Sets the places in a vector that rows with these numbers have, from one of the wanted columns.
-  void readColumn(int which, byte[][] rows, int[] numbers, int count, Vector vector) {
+  public void readColumn(int which, byte[][] rows, int[] numbers, int count, Vector vector) {
     if (count > 1 && widths[which] == 0 && vector instanceof BytesVector values) {
       values.expectBytes(lengthOf(which, rows, numbers, count));
     }

@@ -1,5 +1,7 @@
 package io.massifdb.expression.codec;
 
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;

@@ -1,7 +1,5 @@
-/**
- * Binary forms: keys ({@link KeyCodec}) and rows ({@link RowCodec}) in the store, batches and
- * expressions between nodes, and PostgreSQL's wire format ({@link BinaryFormat}).
- */
+/// Binary forms: keys ([KeyCodec]) and rows ([RowCodec]) in the store, batches and expressions
+/// between nodes, and PostgreSQL's wire format ([BinaryFormat]).
 @NullMarked
 package io.massifdb.expression.codec;
 

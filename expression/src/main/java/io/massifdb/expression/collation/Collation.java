@@ -2,7 +2,6 @@ package io.massifdb.expression.collation;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.KeyOrder;
 import java.util.List;
 
 /// The rules by which strings are ordered.

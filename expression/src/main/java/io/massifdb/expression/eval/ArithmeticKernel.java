@@ -1,14 +1,15 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.math.ArithmeticFunctions;
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.CompactDecimals;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import io.massifdb.expression.vector.BytesVector;
-import io.massifdb.expression.vector.CompactDecimals;
 import io.massifdb.expression.vector.DoubleVector;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.NumericVector;

@@ -1,7 +1,7 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.DomainChecks;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;

@@ -1,5 +1,6 @@
 package io.massifdb.expression.eval;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;

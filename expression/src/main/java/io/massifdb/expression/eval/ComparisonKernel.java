@@ -1,8 +1,9 @@
 package io.massifdb.expression.eval;
 
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;

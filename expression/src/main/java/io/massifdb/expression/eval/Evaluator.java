@@ -1,8 +1,9 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.vector.Batch;
 
 /// Turns expressions into [CompiledExpression]s: a tree of kernels for the frequent operators on

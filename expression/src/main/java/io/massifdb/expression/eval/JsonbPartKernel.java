@@ -1,8 +1,9 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.json.JsonAccess;
-import io.massifdb.expression.function.json.JsonbReader;
+import io.massifdb.expression.json.JsonbReader;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;

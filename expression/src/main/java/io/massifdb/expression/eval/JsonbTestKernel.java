@@ -1,11 +1,12 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.function.json.JsonPath;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.json.JsonPathFunctions;
-import io.massifdb.expression.function.json.JsonPathParser;
-import io.massifdb.expression.function.json.JsonbReader;
+import io.massifdb.expression.json.JsonPath;
+import io.massifdb.expression.json.JsonPathParser;
+import io.massifdb.expression.json.JsonbReader;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;

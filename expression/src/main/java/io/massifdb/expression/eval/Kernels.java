@@ -1,7 +1,7 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;

@@ -1,8 +1,9 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;

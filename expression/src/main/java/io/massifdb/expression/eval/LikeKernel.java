@@ -1,7 +1,8 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.function.string.StringFunctions;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;

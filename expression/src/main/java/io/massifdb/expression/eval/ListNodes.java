@@ -1,10 +1,11 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.Comparisons;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;

@@ -1,6 +1,7 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;

@@ -1,13 +1,14 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.hashtable.KeyBytes;
+import io.massifdb.expression.hashtable.KeyTable;
 import io.massifdb.expression.memory.MemoryAccount;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyBytes;
-import io.massifdb.expression.vector.KeyTable;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;

@@ -1,6 +1,7 @@
 package io.massifdb.expression.eval;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;

@@ -1,8 +1,8 @@
 package io.massifdb.expression.function;
 
-import io.massifdb.expression.function.Function.CallSite;
-import io.massifdb.expression.type.Comparisons;
-import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.call.Function.CallSite;
+import io.massifdb.expression.datatype.Comparisons;
+import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `= <> < <= > >=` for every type with an order, and the functions made of them.
-final class ComparisonFunctions {
+public final class ComparisonFunctions {
   private static final List<String> TYPES =
       List.of(
           "bool",
@@ -60,7 +60,7 @@ final class ComparisonFunctions {
 
   private ComparisonFunctions() {}
 
-  static void register(FunctionRegistry registry) {
+  public static void register(FunctionRegistry registry) {
     operators(
         registry,
         Stream.concat(TYPES.stream().map(ComparisonFunctions::twice), MIXED.stream()).toList());
@@ -79,7 +79,7 @@ final class ComparisonFunctions {
   }
 
   /// For each [DataType] with an order; ranges share theirs.
-  static void registerDataTypes(FunctionRegistry registry) {
+  public static void registerDataTypes(FunctionRegistry registry) {
     List<String> pairs = new ArrayList<>(List.of(twice("anyrange"), twice("anymultirange")));
     for (TypeKind kind : TypeKind.values()) {
       DataType own = kind.dataType();

@@ -2,7 +2,7 @@ package io.massifdb.expression.function;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function.CallSite;
+import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;
@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /// `enum_first`, `enum_last` and `enum_range`: they look at the type of their argument; its value
 /// matters to the two bounds of a range alone.
-final class EnumFunctions {
+public final class EnumFunctions {
   private EnumFunctions() {}
 
-  static void register(FunctionRegistry registry) {
+  public static void register(FunctionRegistry registry) {
     registry.lax("enum_first(anyenum) anyenum", (_, site) -> labels(site).getFirst().place());
     registry.lax("enum_last(anyenum) anyenum", (_, site) -> labels(site).getLast().place());
     registry.lax("enum_range(anyenum) anyarray", (_, site) -> range(site, null, null));

@@ -1,10 +1,11 @@
 package io.massifdb.expression.function;
 
-import io.massifdb.expression.aggregate.Accumulator;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function.Flag;
-import io.massifdb.expression.function.Function.Kind;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.call.Function.Kind;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Accumulator;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -87,7 +88,7 @@ public final class FunctionRegistry {
   }
 
   /// Gives the flag to every function that is registered from now on.
-  void flagFollowing(Flag flag) {
+  public void flagFollowing(Flag flag) {
     common.add(flag);
   }
 
@@ -140,7 +141,7 @@ public final class FunctionRegistry {
     return aggregate(signature, implementation).with(Flag.MERGEABLE);
   }
 
-  List<Function> build() {
+  public List<Function> build() {
     return entries.stream().map(Entry::build).toList();
   }
 }

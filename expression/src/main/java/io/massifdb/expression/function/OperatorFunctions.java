@@ -1,5 +1,6 @@
 package io.massifdb.expression.function;
 
+import io.massifdb.expression.call.Function;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;

@@ -9,7 +9,7 @@ import static io.massifdb.expression.function.Arguments.truth;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function.CallSite;
+import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Set-returning functions: generate_series, generate_subscripts, unnest.
-final class SetFunctions {
+public final class SetFunctions {
   private SetFunctions() {}
 
-  static void register(FunctionRegistry registry) {
+  public static void register(FunctionRegistry registry) {
     for (String type : List.of("int4", "int8")) {
       registry.rows(
           "generate_series(" + type + "," + type + ") " + type,

@@ -1,7 +1,4 @@
-/**
- * The {@link FunctionLibrary} and PostgreSQL's overload resolution. The sub-packages implement the
- * functions by topic.
- */
+/// Built-in functions, which each topic enters into a [FunctionRegistry].
 @NullMarked
 package io.massifdb.expression.function;
 

@@ -1,7 +1,7 @@
 package io.massifdb.expression.inverted;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// A term for each element that is not NULL, and the empty term for an empty array.
-final class ArrayTerms implements TermScheme {
+public final class ArrayTerms implements TermScheme {
   private static final Set<String> OPERATORS = Set.of("@>", "<@", "&&", "=");
   private static final byte[] EMPTY = {};
 
   /// Not arrays of references to objects: a restore gives those other numbers.
-  static boolean accepts(SqlType type) {
+  public static boolean accepts(SqlType type) {
     return type.isArray() && KeyCodec.isSupported(type) && !refersToObjects(type);
   }
 

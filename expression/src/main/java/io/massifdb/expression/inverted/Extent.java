@@ -7,18 +7,18 @@ import java.util.List;
 /// A closed interval on a line of 64-bit positions, as a term: the class of its length, then its
 /// start. Those that overlap an interval start, in each class, at most the class's length before
 /// it. So a value has one term, and a search reads one span for each class.
-record Extent(long low, long high) {
+public record Extent(long low, long high) {
   /// Each class holds lengths up to 16 times those of the one before.
   private static final int CLASS_BITS = 4;
 
   /// Keeps the order of numbers; NaN is the greatest.
-  static long position(double number) {
+  public static long position(double number) {
     long bits = Double.doubleToLongBits(number == 0 ? 0.0 : number);
     return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
   }
 
   /// @param axis tells the extents of one value apart
-  byte[] term(int axis) {
+  public byte[] term(int axis) {
     int lengthBits = Long.SIZE - Long.numberOfLeadingZeros(high - low);
     return term(axis, Math.ceilDiv(lengthBits, CLASS_BITS), low);
   }
@@ -32,7 +32,7 @@ record Extent(long low, long high) {
   }
 
   /// Finds all extents that share a position with this one.
-  TermQuery overlapping(int axis) {
+  public TermQuery overlapping(int axis) {
     List<TermQuery> spans = new ArrayList<>();
     for (int bits = 0; bits <= Long.SIZE; bits += CLASS_BITS) {
       long first = bits == Long.SIZE ? Long.MIN_VALUE : before(low, (1L << bits) - 1);
@@ -43,16 +43,16 @@ record Extent(long low, long high) {
     return TermQuery.or(spans);
   }
 
-  Extent andBefore() {
+  public Extent andBefore() {
     return new Extent(Long.MIN_VALUE, high);
   }
 
-  Extent andAfter() {
+  public Extent andAfter() {
     return new Extent(low, Long.MAX_VALUE);
   }
 
   /// With one more position at each end.
-  Extent widened() {
+  public Extent widened() {
     return new Extent(before(low, 1), high == Long.MAX_VALUE ? high : high + 1);
   }
 

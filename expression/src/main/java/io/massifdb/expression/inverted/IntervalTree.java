@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /// interval tree. The positions are the nodes of an imagined binary tree. An extent belongs to its
 /// *fork*, a node within it, and is listed there once by each end. That takes two terms and up to
 /// 65 spans, where [Extent#term] takes one and 17.
-final class IntervalTree {
+public final class IntervalTree {
   private static final byte BY_LOW = 'l';
   private static final byte BY_HIGH = 'h';
   private static final byte FORK = 'f';
@@ -19,13 +19,13 @@ final class IntervalTree {
 
   private IntervalTree() {}
 
-  static void terms(Extent extent, Consumer<byte[]> terms) {
+  public static void terms(Extent extent, Consumer<byte[]> terms) {
     terms.accept(term(BY_LOW, fork(extent), unsigned(extent.low())));
     terms.accept(term(BY_HIGH, fork(extent), unsigned(extent.high())));
   }
 
   /// Extents that share it overlap.
-  static byte[] forkTerm(Extent extent) {
+  public static byte[] forkTerm(Extent extent) {
     return term(FORK, fork(extent), 0);
   }
 
@@ -38,7 +38,7 @@ final class IntervalTree {
   }
 
   /// Those whose fork lies within the extent, and those that reach it from a fork above an end.
-  static TermQuery overlapping(Extent extent) {
+  public static TermQuery overlapping(Extent extent) {
     long low = unsigned(extent.low());
     long high = unsigned(extent.high());
     List<TermQuery> spans = new ArrayList<>();

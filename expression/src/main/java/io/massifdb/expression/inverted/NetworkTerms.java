@@ -1,6 +1,6 @@
 package io.massifdb.expression.inverted;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.NetworkAddresses;
@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 
 /// One term for an `inet` or `cidr`: its version, its network and the length of that. The networks
 /// within another are thus one span, and those around it one term for each shorter length.
-final class NetworkTerms implements TermScheme {
+public final class NetworkTerms implements TermScheme {
   private static final Set<String> OPERATORS = Set.of("=", "<<", "<<=", ">>", ">>=", "&&");
 
-  static boolean accepts(SqlType type) {
+  public static boolean accepts(SqlType type) {
     return type.kind() == TypeKind.INET || type.kind() == TypeKind.CIDR;
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
 
 /// The names that [ScalarTerms] has with each access method, for the types that have them in
 /// PostgreSQL.
-final class ScalarClasses {
+public final class ScalarClasses {
   private static final String MEASURES =
       "int2 int4 int8 float4 float8 numeric oid date time timetz timestamp timestamptz interval"
           + " uuid macaddr macaddr8 inet";
@@ -17,7 +17,7 @@ final class ScalarClasses {
   private ScalarClasses() {}
 
   /// Of two default classes that accept a column the first is taken.
-  static List<OperatorClass> classes() {
+  public static List<OperatorClass> classes() {
     ScalarClasses all = new ScalarClasses();
     for (String type :
         each("varchar cidr", MEASURES, STRINGS, "char name bit varbit bool money enum")) {

@@ -1,8 +1,8 @@
 package io.massifdb.expression.inverted;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.KeyWriter;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.Set;

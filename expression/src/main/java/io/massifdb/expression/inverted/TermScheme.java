@@ -1,6 +1,6 @@
 package io.massifdb.expression.inverted;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.function.Consumer;

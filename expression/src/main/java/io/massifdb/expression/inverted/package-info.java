@@ -1,7 +1,5 @@
-/// What an inverted index knows of a type: a [io.massifdb.expression.inverted.TermScheme] takes a
-/// value apart into terms, and turns a condition into a
-/// [io.massifdb.expression.inverted.TermQuery]. [io.massifdb.expression.inverted.OperatorClasses]
-/// gives the schemes the names of PostgreSQL's operator classes.
+/// What an inverted index knows of a type: a [TermScheme] takes a value apart into terms, and turns
+/// a condition into a [TermQuery]. An [OperatorClass] gives a scheme its name in SQL.
 @NullMarked
 package io.massifdb.expression.inverted;
 

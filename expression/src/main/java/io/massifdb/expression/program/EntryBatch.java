@@ -1,10 +1,9 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.codec.EntryReader;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.port.RowBlock;

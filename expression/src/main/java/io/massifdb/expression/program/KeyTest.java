@@ -1,7 +1,7 @@
 package io.massifdb.expression.program;
 
+import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyFilter;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import java.util.BitSet;

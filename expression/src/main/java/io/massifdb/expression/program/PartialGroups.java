@@ -1,11 +1,11 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.aggregate.Accumulator;
+import io.massifdb.expression.hashtable.RowKeys;
 import io.massifdb.expression.memory.MemoryAccount;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
-import io.massifdb.expression.vector.RowKeys;
 import io.massifdb.expression.vector.Vector;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.codec.DatumCodec;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;

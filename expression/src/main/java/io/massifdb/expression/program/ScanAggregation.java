@@ -1,13 +1,13 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.aggregate.Accumulator;
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.DatumCodec;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Accumulator;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.admission.Work;
 import java.util.concurrent.CancellationException;
 

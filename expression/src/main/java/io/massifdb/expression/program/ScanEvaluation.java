@@ -1,15 +1,14 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlFailures;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.codec.BatchCodec;
-import io.massifdb.expression.codec.ByteWriter;
-import io.massifdb.expression.codec.EntryReader;
+import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
-import io.massifdb.expression.eval.ConditionOrder;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.ConditionOrder;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.port.RowBlock;

@@ -1,7 +1,7 @@
 package io.massifdb.expression.program;
 
+import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.codec.BatchCodec;
-import io.massifdb.expression.codec.ByteReader;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import java.util.ArrayList;

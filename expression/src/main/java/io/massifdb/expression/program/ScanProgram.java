@@ -1,20 +1,20 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.codec.DatumCodec;
 import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.RoutineFunctions;
-import io.massifdb.expression.search.Configurations;
-import io.massifdb.expression.type.DataType;
+import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.search.Configurations;
+import io.massifdb.expression.hashtable.KeyFilter;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.expression.vector.KeyFilter;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.massifdb.expression.program;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlFailures;
 import io.massifdb.expression.codec.BatchCodec;
+import io.massifdb.expression.codec.SqlFailures;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import java.util.List;

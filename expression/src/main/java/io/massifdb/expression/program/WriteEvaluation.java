@@ -1,11 +1,10 @@
 package io.massifdb.expression.program;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BatchCodec;
-import io.massifdb.expression.codec.EntryReader;
 import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.eval.CompiledExpression;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;

@@ -1,12 +1,12 @@
 package io.massifdb.expression.program;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.tree.Expression;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

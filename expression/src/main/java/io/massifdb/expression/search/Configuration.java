@@ -19,7 +19,7 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
   /// What became of a token.
   ///
   /// @param lexeme empty for a stop word, which takes a position too
-  record Analysis(Dictionary dictionary, String lexeme) {}
+  public record Analysis(Dictionary dictionary, String lexeme) {}
 
   public List<Dictionary> dictionaries(TokenKind kind) {
     return mapping.getOrDefault(kind, List.of());
@@ -38,7 +38,7 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
   }
 
   /// Null for a token that is passed over.
-  @Nullable Analysis analyze(DocumentParser.Token token) {
+  public @Nullable Analysis analyze(DocumentParser.Token token) {
     String text = token.text();
     if (text.length() > TsVector.WORD_BYTES_MAX / 3
         && text.getBytes(UTF_8).length > TsVector.WORD_BYTES_MAX) {
@@ -68,7 +68,7 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
   }
 
   /// Of texts with a position between them, so that no phrase spans two.
-  TsVector vector(List<String> texts) {
+  public TsVector vector(List<String> texts) {
     TsVector.Builder vector = new TsVector.Builder();
     int[] place = {0};
     for (String text : texts) {
@@ -88,7 +88,7 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
   }
 
   /// The lexemes of the term's text, each with its marks, joined by AND or as a phrase.
-  TsQuery query(Term written, Operator operator) {
+  public TsQuery query(Term written, Operator operator) {
     List<String> lexemes = new ArrayList<>();
     lexemes(written.word(), lexemes::add);
     TsQuery query = new TsQuery.Empty();

@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 
 /// Cuts a text into the tokens of PostgreSQL's default parser. Where several kinds fit, a host or
 /// an address goes before a file name, and that before a word or a number.
-final class DocumentParser {
-  record Token(TokenKind kind, String text) {}
+public final class DocumentParser {
+  public record Token(TokenKind kind, String text) {}
 
   private final Characters text;
   private final Consumer<Token> tokens;
@@ -38,7 +38,7 @@ final class DocumentParser {
     }
   }
 
-  static List<Token> parse(String text) {
+  public static List<Token> parse(String text) {
     List<Token> all = new ArrayList<>();
     parse(
         text,

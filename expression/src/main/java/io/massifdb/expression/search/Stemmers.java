@@ -8,8 +8,8 @@ import org.tartarus.snowball.SnowballStemmer;
 
 /// Snowball's stemmers, which Lucene ships. They are found by name, so that only the languages in
 /// use are loaded.
-final class Stemmers {
-  static final List<String> LANGUAGES =
+public final class Stemmers {
+  public static final List<String> LANGUAGES =
       List.of(
           ("arabic armenian basque catalan danish dutch english finnish french german greek hindi"
                   + " hungarian indonesian irish italian lithuanian nepali norwegian portuguese"

@@ -44,15 +44,15 @@ public enum TokenKind {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  String description() {
+  public String description() {
     return description;
   }
 
-  boolean isIndexed() {
+  public boolean isIndexed() {
     return this != BLANK && this != TAG && this != PROTOCOL && this != ENTITY;
   }
 
-  boolean isOfLetters() {
+  public boolean isOfLetters() {
     return switch (this) {
       case ASCIIWORD, WORD, HWORD_PART, HWORD_ASCIIPART, ASCIIHWORD, HWORD -> true;
       default -> false;
@@ -60,11 +60,11 @@ public enum TokenKind {
   }
 
   /// Its parts follow it as tokens of their own.
-  boolean isCompound() {
+  public boolean isCompound() {
     return this == URL || this == NUMHWORD || this == ASCIIHWORD || this == HWORD;
   }
 
-  boolean isNumber() {
+  public boolean isNumber() {
     return this == SFLOAT || this == VERSION || this == FLOAT || this == INT || this == UINT;
   }
 }

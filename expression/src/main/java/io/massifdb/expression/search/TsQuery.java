@@ -3,7 +3,7 @@ package io.massifdb.expression.search;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.Limits;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.kvapi.admission.Work;
 import java.nio.ByteBuffer;
@@ -23,11 +23,11 @@ public sealed interface TsQuery {
 
   /// @param weights bit 3 for A down to bit 0 for D; 0 for any
   record Term(String word, int weights, boolean prefix) implements TsQuery {
-    boolean covers(String lexeme) {
+    public boolean covers(String lexeme) {
       return prefix ? lexeme.startsWith(word) : lexeme.equals(word);
     }
 
-    boolean admits(int weight) {
+    public boolean admits(int weight) {
       return weights == 0 || (weights >> weight & 1) != 0;
     }
   }
@@ -45,7 +45,7 @@ public sealed interface TsQuery {
   /// @param depth of the tree, which bounds every recursion over it
   record Operation(Operator operator, TsQuery left, TsQuery right, int distance, int depth)
       implements TsQuery {
-    Operation(Operator operator, TsQuery left, TsQuery right, int distance) {
+    public Operation(Operator operator, TsQuery left, TsQuery right, int distance) {
       this(operator, left, right, distance, 1 + Math.max(depthOf(left), depthOf(right)));
       if (depth > Limits.NESTING) {
         throw Limits.tooDeep("Operators of a text-search query", Limits.NESTING);

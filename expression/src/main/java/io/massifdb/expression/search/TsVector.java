@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
@@ -21,9 +21,9 @@ import java.util.function.IntPredicate;
 /// A document as its distinct lexemes, in the order of their code points. The datum's bytes compare
 /// as PostgreSQL compares vectors; `docs/formats/search.md` has their layout.
 public record TsVector(List<Lexeme> lexemes) {
-  static final int POSITION_MAX = 16_383;
+  public static final int POSITION_MAX = 16_383;
   static final int POSITIONS_MAX = 256;
-  static final int WORD_BYTES_MAX = 2046;
+  public static final int WORD_BYTES_MAX = 2046;
   private static final int BYTES_MAX = (1 << 20) - 1;
 
   /// @param weight 3 for A down to 0 for D
@@ -33,13 +33,13 @@ public record TsVector(List<Lexeme> lexemes) {
   public record Lexeme(String word, List<Position> positions) {}
 
   /// Collects lexemes in any order.
-  static final class Builder {
+  public static final class Builder {
     private final LongLoop loop = new LongLoop();
     private long wordBytes;
     private final Map<String, NavigableMap<Integer, Integer>> words =
         new TreeMap<>(TsVector::compare);
 
-    void add(String word, List<Position> positions) {
+    public void add(String word, List<Position> positions) {
       loop.turn();
       Headroom.requireNext(words.size());
       int known = words.size();
@@ -55,7 +55,7 @@ public record TsVector(List<Lexeme> lexemes) {
       }
     }
 
-    TsVector build() {
+    public TsVector build() {
       List<Lexeme> lexemes = new ArrayList<>();
       words.forEach((word, weights) -> {
         loop.turn();
@@ -68,7 +68,7 @@ public record TsVector(List<Lexeme> lexemes) {
   }
 
   /// By code points, as the bytes of UTF-8 compare.
-  static int compare(String left, String right) {
+  public static int compare(String left, String right) {
     for (int i = 0; i < Math.min(left.length(), right.length()); i++) {
       if (left.charAt(i) != right.charAt(i)) {
         return Integer.compare(left.codePointAt(i), right.codePointAt(i));
@@ -78,7 +78,7 @@ public record TsVector(List<Lexeme> lexemes) {
   }
 
   /// The lexemes that a term of a query stands for.
-  List<Lexeme> find(TsQuery.Term term) {
+  public List<Lexeme> find(TsQuery.Term term) {
     int found =
         Collections.binarySearch(
             lexemes, new Lexeme(term.word(), List.of()), (x, y) -> compare(x.word(), y.word()));
@@ -91,7 +91,7 @@ public record TsVector(List<Lexeme> lexemes) {
   }
 
   /// With the other's positions behind the own.
-  TsVector concat(TsVector other) {
+  public TsVector concat(TsVector other) {
     Builder both = new Builder();
     lexemes.forEach(it -> both.add(it.word(), it.positions()));
     int shift =
@@ -108,7 +108,7 @@ public record TsVector(List<Lexeme> lexemes) {
     return both.build();
   }
 
-  byte[] datum() {
+  public byte[] datum() {
     ByteWriter out = new ByteWriter(8 + 16 * lexemes.size());
     out.writeInt(0);
     out.writeInt(lexemes.size());
@@ -143,7 +143,7 @@ public record TsVector(List<Lexeme> lexemes) {
   }
 
   /// With only the lexemes that begin as a word of the query does, which is all that a match needs.
-  static TsVector partOf(byte[] datum, TsQuery query) {
+  public static TsVector partOf(byte[] datum, TsQuery query) {
     List<byte[]> words = Each.map(query.terms(), it -> it.word().getBytes(UTF_8));
     return read(
         datum,

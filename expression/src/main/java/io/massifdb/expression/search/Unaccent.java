@@ -4,7 +4,8 @@ import static io.massifdb.expression.function.Arguments.integer;
 import static io.massifdb.expression.function.Arguments.text;
 
 import com.ibm.icu.text.Transliterator;
-import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.LongLoop;
 import java.text.Normalizer;

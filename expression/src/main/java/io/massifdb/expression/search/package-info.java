@@ -1,5 +1,4 @@
-/// Text search: the values `TsVector` and `TsQuery`, the parser of documents, dictionaries and
-/// configurations, matching, ranking and headlines. Read `SearchFunctions` first.
+/// Text search without a session: documents, dictionaries, configurations, matching and ranking.
 @NullMarked
 package io.massifdb.expression.search;
 

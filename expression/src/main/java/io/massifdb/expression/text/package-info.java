@@ -1,4 +1,4 @@
-/** PostgreSQL's text input ({@link TextParser}) and output ({@link TextFormat}) of values. */
+/// Plain strings: quoting, encodings, and operations on long texts that can be cancelled.
 @NullMarked
 package io.massifdb.expression.text;
 

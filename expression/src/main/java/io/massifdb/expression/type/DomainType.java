@@ -1,9 +1,9 @@
 package io.massifdb.expression.type;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.tree.Expression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,9 @@ package io.massifdb.expression.type;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.eval.DomainChecks;
 import io.massifdb.expression.value.RecordValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,10 @@
 package io.massifdb.expression.type;
 
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.range.RangeType;
-import io.massifdb.expression.value.IntervalFields;
+import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

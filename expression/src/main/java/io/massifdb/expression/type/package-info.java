@@ -1,4 +1,5 @@
-/** SQL types and their rules: casts, common types, order and equality. Start at {@link SqlType}. */
+/// SQL types as data: a [SqlType] is a [TypeKind] with its modifiers, or a type that a user
+/// defined.
 @NullMarked
 package io.massifdb.expression.type;
 

@@ -1,6 +1,5 @@
 package io.massifdb.expression.value;
 
-import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import java.util.AbstractList;

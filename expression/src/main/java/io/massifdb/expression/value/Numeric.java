@@ -1,6 +1,5 @@
 package io.massifdb.expression.value;
 
-import io.massifdb.expression.vector.CompactDecimals;
 import io.massifdb.kvapi.admission.Work;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -3,7 +3,6 @@ package io.massifdb.expression.value;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.math.ArithmeticFunctions;
-import io.massifdb.expression.vector.CompactDecimals;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;

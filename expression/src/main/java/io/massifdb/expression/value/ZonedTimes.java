@@ -2,7 +2,7 @@ package io.massifdb.expression.value;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.zone.Zone;
 
 /// The datum of `timetz`, a time of day with its offset from UTC: one long whose order is

@@ -1,7 +1,7 @@
 package io.massifdb.expression.vector;
 
-import io.massifdb.expression.memory.Footprint;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Footprint;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

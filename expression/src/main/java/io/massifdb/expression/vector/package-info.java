@@ -1,4 +1,4 @@
-/** Rows in columns: a {@link Batch} of {@link Vector}s, and hash tables over their keys. */
+/// Rows in columns: a [Batch] of [Vector]s.
 @NullMarked
 package io.massifdb.expression.vector;
 

@@ -105,11 +105,11 @@ public final class Abbreviations {
     return ZONES.get(abbreviation);
   }
 
-  static Map<String, Zone> all() {
+  public static Map<String, Zone> all() {
     return Collections.unmodifiableMap(ZONES);
   }
 
-  static boolean isSummer(String abbreviation) {
+  public static boolean isSummer(String abbreviation) {
     return SUMMER.contains(abbreviation);
   }
 

@@ -2,7 +2,7 @@ package io.massifdb.expression.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.type.KeyOrder;
+import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.HexFormat;

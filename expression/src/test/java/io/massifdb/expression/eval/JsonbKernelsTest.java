@@ -3,8 +3,8 @@ package io.massifdb.expression.eval;
 import static io.massifdb.expression.eval.KernelCheck.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;

@@ -2,10 +2,11 @@ package io.massifdb.expression.eval;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;

@@ -5,9 +5,9 @@ import static io.massifdb.expression.eval.KernelCheck.call;
 import static io.massifdb.expression.eval.KernelCheck.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.collation.AsciiFunctions;
+import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collections;

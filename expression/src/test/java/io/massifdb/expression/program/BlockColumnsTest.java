@@ -2,15 +2,15 @@ package io.massifdb.expression.program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.vector.Batch;

@@ -3,7 +3,7 @@ package io.massifdb.expression.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextParser;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,8 @@ package io.massifdb.expression.value;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.zone.Zone;
-import io.massifdb.expression.zone.Zones;
 import org.junit.jupiter.api.Test;
 
 class ZonedTimesTest {

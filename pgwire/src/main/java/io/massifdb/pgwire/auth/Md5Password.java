@@ -8,13 +8,13 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /** PostgreSQL's older password hash, which arrives with dumps of roles. */
-final class Md5Password {
+public final class Md5Password {
   private static final String PREFIX = "md5";
   private static final Pattern TEXT = Pattern.compile("md5[0-9a-f]{32}");
 
   private Md5Password() {}
 
-  static boolean isHash(String text) {
+  public static boolean isHash(String text) {
     return TEXT.matcher(text).matches();
   }
 
@@ -23,7 +23,7 @@ final class Md5Password {
   }
 
   /** The content of the password message from a client that knows the password. */
-  static byte[] response(String hash, byte[] salt) {
+  public static byte[] response(String hash, byte[] salt) {
     return (digest(hash.substring(PREFIX.length()), salt) + '\0').getBytes(UTF_8);
   }
 

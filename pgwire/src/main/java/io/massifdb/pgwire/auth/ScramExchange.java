@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * server-first, client-final, server-final. Pure. A user without a verifier goes through the same
  * messages with a mock one and fails at the end.
  */
-final class ScramExchange {
+public final class ScramExchange {
   static final String MECHANISM = "SCRAM-SHA-256";
   static final String BOUND_MECHANISM = "SCRAM-SHA-256-PLUS";
 
@@ -38,7 +38,7 @@ final class ScramExchange {
    * @param serverNonce printable random text without comma
    * @param channelBinding null when the connection has none
    */
-  ScramExchange(
+  public ScramExchange(
       ScramVerifier verifier, boolean known, String serverNonce, byte @Nullable [] channelBinding) {
     this.verifier = verifier;
     this.known = known;
@@ -47,12 +47,12 @@ final class ScramExchange {
   }
 
   /** Those that the server offers, best first. */
-  List<String> mechanisms() {
+  public List<String> mechanisms() {
     return channelBinding == null ? List.of(MECHANISM) : List.of(BOUND_MECHANISM, MECHANISM);
   }
 
   /** Takes the client-first message, gives the server-first message. */
-  String first(String mechanism, String clientFirst) {
+  public String first(String mechanism, String clientFirst) {
     String[] parts = clientFirst.split(",", 3);
     if (parts.length < 3) {
       throw malformed();
@@ -93,7 +93,7 @@ final class ScramExchange {
   }
 
   /** Takes the client-final message, gives the server-final message if the proof is right. */
-  Optional<String> last(String clientFinal) {
+  public Optional<String> last(String clientFinal) {
     Map<Character, String> attributes = attributes(clientFinal);
     int proofAt = clientFinal.lastIndexOf(",p=");
     String proof = attributes.get('p');

@@ -18,7 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Text form as PostgreSQL's: {@code SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey}, parts in
  * base 64.
  */
-record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
+public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
   static final int ITERATIONS = 4096;
   private static final int KEY_BYTES = 32;
   private static final Pattern TEXT =
@@ -30,7 +30,7 @@ record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serve
   }
 
   /** Stands in for the verifier of a user who has none; no password matches it. */
-  static ScramVerifier mock(byte[] salt) {
+  public static ScramVerifier mock(byte[] salt) {
     return new ScramVerifier(ITERATIONS, salt, new byte[KEY_BYTES], new byte[KEY_BYTES]);
   }
 
@@ -42,7 +42,7 @@ record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serve
   }
 
   /** Empty unless every part is well-formed. */
-  static Optional<ScramVerifier> parse(String text) {
+  public static Optional<ScramVerifier> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
       return Optional.empty();

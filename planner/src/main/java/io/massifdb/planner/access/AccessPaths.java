@@ -2,8 +2,8 @@ package io.massifdb.planner.access;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.cost.PlanCosts;

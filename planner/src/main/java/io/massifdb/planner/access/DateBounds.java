@@ -1,10 +1,10 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Cast;
-import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.Cast;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.translate.Calls;

@@ -1,7 +1,7 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Or;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Or;
 import io.massifdb.planner.join.JoinOrder;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.Expression.IsNull;
-import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.tree.Expression.Constant;
+import io.massifdb.expression.tree.Expression.IsNull;
+import io.massifdb.expression.tree.Expression.Not;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.plan.PhysicalPlan;

@@ -1,9 +1,9 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.ExpressionTree;

@@ -1,12 +1,12 @@
 package io.massifdb.planner.access;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.Expression.In;
-import io.massifdb.expression.codec.Shards;
+import io.massifdb.expression.function.hash.Shards;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.tree.Expression.Constant;
+import io.massifdb.expression.tree.Expression.In;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.join.LookupPaths;
 import io.massifdb.planner.plan.ExpressionTree;

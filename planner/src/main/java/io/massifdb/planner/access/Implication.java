@@ -1,9 +1,9 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.peek.Peeking;

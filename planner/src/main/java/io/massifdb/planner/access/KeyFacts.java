@@ -1,8 +1,8 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.join.LookupPaths;
 import io.massifdb.planner.plan.ColumnSpan;

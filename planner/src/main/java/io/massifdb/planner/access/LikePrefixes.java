@@ -1,8 +1,8 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ColumnSpan;

@@ -2,9 +2,9 @@ package io.massifdb.planner.access;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.access.AccessPaths.Read;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;

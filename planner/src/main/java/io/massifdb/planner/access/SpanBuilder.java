@@ -1,7 +1,7 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Or;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Or;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.SpanTemplate;

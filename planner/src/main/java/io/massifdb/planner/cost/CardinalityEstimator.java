@@ -2,11 +2,11 @@ package io.massifdb.planner.cost;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.Statistics;

@@ -1,10 +1,10 @@
 package io.massifdb.planner.cost;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;

@@ -1,8 +1,8 @@
 package io.massifdb.planner.cost;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.translate.ConstantFolder;

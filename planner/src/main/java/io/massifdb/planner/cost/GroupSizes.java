@@ -1,8 +1,8 @@
 package io.massifdb.planner.cost;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.function.IntPredicate;

@@ -1,15 +1,15 @@
 package io.massifdb.planner.cost;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.Expression.In;
-import io.massifdb.expression.Expression.IsNull;
-import io.massifdb.expression.Expression.Not;
-import io.massifdb.expression.Expression.Or;
-import io.massifdb.expression.Expression.Quantified;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.tree.Expression.Constant;
+import io.massifdb.expression.tree.Expression.In;
+import io.massifdb.expression.tree.Expression.IsNull;
+import io.massifdb.expression.tree.Expression.Not;
+import io.massifdb.expression.tree.Expression.Or;
+import io.massifdb.expression.tree.Expression.Quantified;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.peek.ColumnShare;

@@ -1,6 +1,6 @@
 package io.massifdb.planner.distribute;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.access.FirstRows;

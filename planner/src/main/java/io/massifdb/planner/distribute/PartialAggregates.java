@@ -1,8 +1,8 @@
 package io.massifdb.planner.distribute;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanAggregation;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.AggregateCall;
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// when the ranges then send at most half of the rows, and the answer is the same in each digit
-/// ([io.massifdb.expression.function.Function.Flag#MERGEABLE]). Many groups are shuffled, so that
-/// each node finishes a share of them.
+/// ([io.massifdb.expression.call.Function.Flag#MERGEABLE]). Many groups are shuffled, so that each
+/// node finishes a share of them.
 public final class PartialAggregates {
   private static final double GAIN_MIN = 2;
 

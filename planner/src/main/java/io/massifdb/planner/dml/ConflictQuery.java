@@ -2,8 +2,8 @@ package io.massifdb.planner.dml;
 
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.Conflict;

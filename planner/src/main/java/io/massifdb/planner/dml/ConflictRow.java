@@ -1,6 +1,6 @@
 package io.massifdb.planner.dml;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.OutputColumn;

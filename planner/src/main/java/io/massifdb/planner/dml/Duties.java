@@ -1,13 +1,13 @@
 package io.massifdb.planner.dml;
 
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.WriteDuties;

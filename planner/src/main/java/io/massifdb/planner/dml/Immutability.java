@@ -1,11 +1,11 @@
 package io.massifdb.planner.dml;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.RoutineFunctions;
-import io.massifdb.expression.search.SearchFunctions;
+import io.massifdb.expression.datatype.search.SearchFunctions;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 

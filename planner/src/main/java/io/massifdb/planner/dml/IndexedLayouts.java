@@ -1,16 +1,16 @@
 package io.massifdb.planner.dml;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.layout.IndexExpression;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.QueryPlanner;

@@ -1,18 +1,18 @@
 package io.massifdb.planner.dml;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Cast;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Cast;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.QueryPlanner;

@@ -5,7 +5,7 @@ import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionConstraint;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.RowCheck;

@@ -1,6 +1,6 @@
 package io.massifdb.planner.effects;
 
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import java.util.Set;
 
 /// What a call does besides computing its result, from the weakest effect to the strongest.

@@ -1,8 +1,8 @@
 package io.massifdb.planner.effects;
 
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Mutation;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.massifdb.planner.effects;
 
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;

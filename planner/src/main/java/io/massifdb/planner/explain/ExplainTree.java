@@ -1,11 +1,11 @@
 package io.massifdb.planner.explain;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.RoutineFunctions;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.planner.explain.ExplainNode.Property;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.JoinKind;

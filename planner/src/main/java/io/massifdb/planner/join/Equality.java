@@ -1,14 +1,14 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.And;
-import io.massifdb.expression.Expression.BooleanTest;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.IsDistinct;
-import io.massifdb.expression.Expression.IsNull;
-import io.massifdb.expression.Expression.Not;
-import io.massifdb.expression.Expression.Or;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.And;
+import io.massifdb.expression.tree.Expression.BooleanTest;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.IsDistinct;
+import io.massifdb.expression.tree.Expression.IsNull;
+import io.massifdb.expression.tree.Expression.Not;
+import io.massifdb.expression.tree.Expression.Or;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.translate.Piece;

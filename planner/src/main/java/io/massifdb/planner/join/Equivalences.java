@@ -1,9 +1,9 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.HashSet;

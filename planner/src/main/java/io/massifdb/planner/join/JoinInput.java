@@ -1,6 +1,6 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.translate.Barriers;

@@ -1,8 +1,8 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;

@@ -1,9 +1,9 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.algebra.Failures;
 import io.massifdb.planner.algebra.Trees;

@@ -1,13 +1,13 @@
 package io.massifdb.planner.join;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.Expression.IsNull;
-import io.massifdb.expression.Expression.Not;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.tree.Expression.IsNull;
+import io.massifdb.expression.tree.Expression.Not;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.access.Disjunctions;

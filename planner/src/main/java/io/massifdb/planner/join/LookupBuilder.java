@@ -2,8 +2,8 @@ package io.massifdb.planner.join;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.TableReads;
 import io.massifdb.planner.plan.ExpressionTree;

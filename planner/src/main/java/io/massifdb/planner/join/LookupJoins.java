@@ -2,7 +2,7 @@ package io.massifdb.planner.join;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.HashShards;
 import io.massifdb.planner.plan.ExpressionTree;

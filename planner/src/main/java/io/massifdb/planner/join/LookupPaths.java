@@ -1,11 +1,11 @@
 package io.massifdb.planner.join;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Cast;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Cast;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.access.AccessPaths;

@@ -2,9 +2,9 @@ package io.massifdb.planner.join;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.cost.PlanCosts;
 import io.massifdb.planner.plan.ExpressionTree;

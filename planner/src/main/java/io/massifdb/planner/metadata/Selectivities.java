@@ -1,6 +1,6 @@
 package io.massifdb.planner.metadata;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.algebra.Trees;

@@ -1,7 +1,7 @@
 package io.massifdb.planner.peek;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.planner.plan.ColumnSpan;

@@ -1,8 +1,8 @@
 package io.massifdb.planner.peek;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.algebra.Trees;

@@ -1,10 +1,10 @@
 package io.massifdb.planner.peek;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Call;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Call;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;

@@ -1,9 +1,9 @@
 package io.massifdb.planner.peek;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
-import io.massifdb.expression.Expression.Parameter;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Constant;
+import io.massifdb.expression.tree.Expression.Parameter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 package io.massifdb.planner.peek;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Constant;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.ExpressionTree;

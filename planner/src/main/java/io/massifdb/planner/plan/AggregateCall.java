@@ -1,6 +1,6 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 
 /// The value of a generated column.
 ///

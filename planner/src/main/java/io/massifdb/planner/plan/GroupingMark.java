@@ -1,8 +1,8 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.aggregate.Accumulator;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.tree.Expression;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 
 /// Of the rows of an inverted scan only so many nearest ones are needed. The scan's one condition
 /// names the distance; it may give further rows, and gives them in no order.

@@ -1,7 +1,7 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.layout.TableLayout;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.kvapi.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.partition.PartitionScheme;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.ShownValues;
+import io.massifdb.expression.tree.Expression;
 import java.util.List;
 
 /// The way from a partitioned table down to the leaves, which are numbered from 0.

@@ -1,7 +1,7 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.List;
 import java.util.function.IntUnaryOperator;

@@ -1,6 +1,6 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

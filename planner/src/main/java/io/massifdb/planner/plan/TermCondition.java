@@ -2,8 +2,8 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.InvertedLayout;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.inverted.TermScheme;
+import io.massifdb.expression.tree.Expression;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.tree.Expression;
 import org.jspecify.annotations.Nullable;
 
 /// The frame of a window: the rows around the current one that a function sees.

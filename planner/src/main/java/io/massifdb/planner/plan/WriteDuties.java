@@ -1,8 +1,8 @@
 package io.massifdb.planner.plan;
 
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,9 +1,9 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Cast;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Cast;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;

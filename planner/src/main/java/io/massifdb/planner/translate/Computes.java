@@ -1,7 +1,7 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;

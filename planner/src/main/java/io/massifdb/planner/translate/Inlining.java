@@ -1,7 +1,7 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.HashSet;
 import java.util.List;

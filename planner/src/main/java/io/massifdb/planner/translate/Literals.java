@@ -1,8 +1,8 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.join.JoinInput;
 import io.massifdb.planner.join.LookupTarget;

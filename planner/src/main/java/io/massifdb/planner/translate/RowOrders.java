@@ -1,6 +1,6 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;

@@ -1,9 +1,9 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.access.IndexOrder;
 import io.massifdb.planner.plan.ExpressionTree;

@@ -1,8 +1,8 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Trees;

@@ -1,13 +1,13 @@
 package io.massifdb.planner.translate;
 
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.access.FirstRows;

@@ -11,7 +11,7 @@ import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.codec.Shards;
+import io.massifdb.expression.function.hash.Shards;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Clusters;
 import io.massifdb.sqlfrontend.bind.Binder;

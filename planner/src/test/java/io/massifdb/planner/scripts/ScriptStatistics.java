@@ -2,8 +2,8 @@ package io.massifdb.planner.scripts;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.Statistics;
 import io.massifdb.planner.statistics.ColumnStatistics;

@@ -1,7 +1,7 @@
 package io.massifdb.server.embedded;
 
+import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;

@@ -1,15 +1,15 @@
 package io.massifdb.server.recovery;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;

@@ -1,7 +1,7 @@
 package io.massifdb.server.recovery;
 
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;

@@ -203,7 +203,7 @@ public enum PlantedBug {
       no("catalog.layout.IndexLayout", "mayConflict")),
   PLAN_OF_OLD_TABLE(
       "a plan is used although the tables that it reads have changed",
-      yes("catalog.dependency.CatalogDependencies", "holdIn")),
+      yes("catalog.CatalogDependencies", "holdIn")),
   CHANGE_DOES_NOT_WAIT(
       "a definition changes beneath the transactions that use it",
       no("ddl.lock.Holder", "hasWeak")),

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.authorization;
 
-import io.massifdb.catalog.privilege.PredefinedRole;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.descriptor.PredefinedRole;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.expression.collect.Each;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.authorization;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Policy;
@@ -13,8 +13,8 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.Function;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.transaction.SessionTransaction;

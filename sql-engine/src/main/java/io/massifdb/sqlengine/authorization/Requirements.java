@@ -2,11 +2,11 @@ package io.massifdb.sqlengine.authorization;
 
 import static io.massifdb.sqlengine.authorization.Authorizer.refusal;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.backend;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.Backends;
+import io.massifdb.expression.call.Backends;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.locks.SessionMonitor;

@@ -1,10 +1,10 @@
 package io.massifdb.sqlengine.backup;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.ddl.backup.BackupScope;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

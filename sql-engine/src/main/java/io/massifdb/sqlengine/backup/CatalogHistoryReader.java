@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.backup;
 
-import io.massifdb.catalog.descriptor.DescriptorCodec;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.cluster.job.Pauses;
 import io.massifdb.ddl.backup.BackupSpec;
 import io.massifdb.ddl.backup.CatalogHistory;

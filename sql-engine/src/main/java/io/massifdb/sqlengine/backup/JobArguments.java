@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.backup;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.prepared.Arguments;

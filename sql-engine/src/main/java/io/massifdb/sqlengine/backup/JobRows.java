@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.backup;
 
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.pgwire.MessageWriter;

@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.constraint;
 
-import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lock.LockMode;

@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -9,6 +8,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Names;
@@ -17,8 +17,8 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.check.Problem;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.write.row.RowText;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import java.util.List;
 import java.util.Objects;

@@ -10,7 +10,7 @@ import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.Exclusion;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.sqlengine.authorization.RunAs;

@@ -1,13 +1,13 @@
 package io.massifdb.sqlengine.constraint;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.trigger.StatementTriggers;

@@ -4,7 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.reference.KeyEvents;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.dml.References;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.sqlengine.transaction.SessionTransaction;

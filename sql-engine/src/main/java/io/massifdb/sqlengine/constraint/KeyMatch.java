@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.constraint;
 
-import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.expression.collect.Each;

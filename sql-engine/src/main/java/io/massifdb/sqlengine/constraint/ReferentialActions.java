@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.constraint;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.KeyComparison;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.ResultCursor;
@@ -16,7 +16,7 @@ import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.Work;

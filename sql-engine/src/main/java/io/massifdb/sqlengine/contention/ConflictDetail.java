@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.contention;
 
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.systemcatalog.activity.ShownStatements;
 import io.massifdb.systemcatalog.activity.TargetName;
 import io.massifdb.systemcatalog.state.Activity.Party;

@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.copy;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;

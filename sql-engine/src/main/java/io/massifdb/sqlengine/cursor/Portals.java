@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.cursor;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.CursorPositions;
+import io.massifdb.expression.call.CursorPositions;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

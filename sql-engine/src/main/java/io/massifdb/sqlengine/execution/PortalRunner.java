@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.write.fastpath.PointWrite;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BatchCodec;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.StopSignal;

@@ -2,10 +2,10 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.memory.Headroom;
-import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.Batch;

@@ -3,8 +3,8 @@ package io.massifdb.sqlengine.execution;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.RoutinePort;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.RoutinePort;
 
 /// The session's context for work that has named no role for stored code, and so must run none.
 final class WithoutRoutines extends ScopedEvaluation {

@@ -5,7 +5,7 @@ import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.LargeObjects;
+import io.massifdb.expression.call.LargeObjects;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.nested;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.memory.Headroom;
-import io.massifdb.expression.text.TextParser;
 import io.massifdb.pgwire.DivertedResult;
 import io.massifdb.pgwire.MessageWriter.Column;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.nested;
 
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.nested;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;

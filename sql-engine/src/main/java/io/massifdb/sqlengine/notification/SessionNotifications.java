@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.notification;
 
-import io.massifdb.expression.function.system.Notifications;
+import io.massifdb.expression.call.Notifications;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.notification.NotificationRequests.Request;
 import io.massifdb.sqlengine.session.SqlServices;

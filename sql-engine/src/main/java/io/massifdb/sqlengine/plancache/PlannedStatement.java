@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.plancache;
 
+import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.write.fastpath.PointWrite;
 import io.massifdb.expression.collect.Each;

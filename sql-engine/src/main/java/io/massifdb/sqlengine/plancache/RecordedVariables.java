@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.plancache;
 
-import io.massifdb.catalog.CatalogCollations.Found;
+import io.massifdb.catalog.name.CatalogCollations.Found;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import java.util.HashMap;

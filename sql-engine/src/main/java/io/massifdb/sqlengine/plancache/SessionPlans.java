@@ -1,19 +1,19 @@
 package io.massifdb.sqlengine.plancache;
 
+import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.CatalogTypes;
-import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.execution.context.PartitionAccess;
 import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.planner.PlannerSettings;

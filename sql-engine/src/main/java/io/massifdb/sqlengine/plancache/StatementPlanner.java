@@ -1,19 +1,19 @@
 package io.massifdb.sqlengine.plancache;
 
+import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.CatalogDependencies;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.write.fastpath.PointWrite;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.UserCasts;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.UserCasts;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.pgwire.MessageWriter.Column;

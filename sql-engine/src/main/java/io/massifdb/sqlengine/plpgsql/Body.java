@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.nested.NestedStatement;
 import io.massifdb.sqlengine.plancache.PlannedStatement;

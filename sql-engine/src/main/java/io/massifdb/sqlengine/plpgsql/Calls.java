@@ -4,7 +4,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.nested.NestedStatement;
 import io.massifdb.sqlengine.nested.NestedStatements;

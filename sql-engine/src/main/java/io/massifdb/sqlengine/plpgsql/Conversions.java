@@ -1,10 +1,10 @@
 package io.massifdb.sqlengine.plpgsql;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.text.TextParser;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.DomainChecks;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.eval.DomainChecks;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.plpgsql;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;

@@ -1,15 +1,15 @@
 package io.massifdb.sqlengine.plpgsql;
 
-import io.massifdb.catalog.CatalogTypes;
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.collation.Derivation;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.execution.trigger.TriggerCall;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;

@@ -2,11 +2,11 @@ package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.routine.CatalogRoutines;
-import io.massifdb.catalog.routine.RoutineOptions;
+import io.massifdb.catalog.descriptor.RoutineOptions;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.effects.Effect;
 import io.massifdb.sqlfrontend.bind.context.Variables;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
 import io.massifdb.sqlengine.cursor.RoutineCursors;

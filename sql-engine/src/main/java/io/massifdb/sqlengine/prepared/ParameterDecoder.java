@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.prepared;
 
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.text.TextEncoding;
-import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.execution.ResultEncoder;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.massifdb.sqlengine.prepared;
 
-import io.massifdb.catalog.CatalogTypes;
-import io.massifdb.catalog.SearchOrder;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.RunAs;

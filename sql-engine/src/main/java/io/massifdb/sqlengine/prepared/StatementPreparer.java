@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.prepared;
 
-import io.massifdb.catalog.CatalogTypes;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.replication;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.DescriptorChange;
-import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -10,10 +10,10 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

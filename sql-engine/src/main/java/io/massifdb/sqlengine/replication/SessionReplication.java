@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.replication;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.SlotAccess;
+import io.massifdb.expression.call.SlotAccess;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.FormatFeature;

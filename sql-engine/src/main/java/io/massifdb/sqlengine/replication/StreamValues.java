@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.replication;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.system.CatalogFunctionPort;
-import io.massifdb.expression.text.TextStyle;
-import io.massifdb.expression.zone.TimeZoneSetting;
+import io.massifdb.expression.call.CatalogFunctionPort;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SqlServices;

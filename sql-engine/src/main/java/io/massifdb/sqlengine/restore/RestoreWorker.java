@@ -10,7 +10,7 @@ import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Account;
 import io.massifdb.kvapi.admission.Priority;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.operator.BatchBuilder;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;

@@ -2,9 +2,9 @@ package io.massifdb.sqlengine.routine;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.DomainChecks;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.eval.DomainChecks;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.RowSpool;
-import io.massifdb.expression.function.ClosableRows;
+import io.massifdb.expression.call.ClosableRows;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import java.util.Iterator;

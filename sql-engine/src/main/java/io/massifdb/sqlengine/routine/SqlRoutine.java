@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.routine;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.routine.RoutineOptions;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.pgwire.MessageWriter.Column;

@@ -5,7 +5,7 @@ import io.massifdb.ddl.schedule.ScheduleState;
 import io.massifdb.ddl.schedule.ScheduleStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageWriter.Column;
 import io.massifdb.sqlengine.backup.BackupRequest;

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.schemachange;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogReads;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
@@ -14,6 +13,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;

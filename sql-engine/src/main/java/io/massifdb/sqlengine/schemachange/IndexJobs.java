@@ -13,7 +13,7 @@ import io.massifdb.ddl.store.SchemaJob;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.sqlengine.backend.StatementProgress;

@@ -24,7 +24,7 @@ import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.backend.StatementProgress;

@@ -7,7 +7,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.execution.PlanExecutor;

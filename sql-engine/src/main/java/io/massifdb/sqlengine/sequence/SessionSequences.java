@@ -6,7 +6,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.SequenceAccess;
+import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.schemachange.SchemaWork;
 import io.massifdb.sqlengine.transaction.SessionTransaction;

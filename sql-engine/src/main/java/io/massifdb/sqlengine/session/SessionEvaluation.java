@@ -1,18 +1,18 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.RoutinePort;
-import io.massifdb.expression.function.system.CatalogFunctionPort;
-import io.massifdb.expression.function.system.CursorPositions;
-import io.massifdb.expression.function.system.SequenceAccess;
-import io.massifdb.expression.function.system.SlotAccess;
+import io.massifdb.expression.call.CatalogFunctionPort;
+import io.massifdb.expression.call.CursorPositions;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.RoutinePort;
+import io.massifdb.expression.call.SequenceAccess;
+import io.massifdb.expression.call.SlotAccess;
+import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredOptions;
-import io.massifdb.expression.text.TextStyle;
-import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
@@ -85,17 +85,17 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
-  public io.massifdb.expression.function.system.Notifications notifications() {
+  public io.massifdb.expression.call.Notifications notifications() {
     return resources.notifications();
   }
 
   @Override
-  public io.massifdb.expression.function.system.AdvisoryLocks advisoryLocks() {
+  public io.massifdb.expression.call.AdvisoryLocks advisoryLocks() {
     return resources.advisoryLocks();
   }
 
   @Override
-  public io.massifdb.expression.function.system.LargeObjects largeObjects() {
+  public io.massifdb.expression.call.LargeObjects largeObjects() {
     return resources.largeObjects();
   }
 
@@ -105,7 +105,7 @@ public final class SessionEvaluation implements EvaluationContext {
   }
 
   @Override
-  public io.massifdb.expression.function.system.Backends backends() {
+  public io.massifdb.expression.call.Backends backends() {
     return resources.signals();
   }
 

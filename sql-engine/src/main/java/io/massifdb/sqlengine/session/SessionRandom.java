@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.kvapi.seam.RandomSource;
 
 /**

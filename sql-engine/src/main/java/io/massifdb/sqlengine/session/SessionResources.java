@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.SessionSignals;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.session;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;

@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.IntervalParser;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.datetime.IntervalParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.pgwire.MessageWriter;

@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.settings;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.session.SessionUser;

@@ -2,13 +2,13 @@ package io.massifdb.sqlengine.settings;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datatype.search.Configurations;
+import io.massifdb.expression.datetime.DateStyle;
+import io.massifdb.expression.datetime.IntervalStyle;
+import io.massifdb.expression.datetime.TimeZoneSetting;
+import io.massifdb.expression.function.trigram.Similarity;
 import io.massifdb.expression.ignored.PostgresSetting;
-import io.massifdb.expression.search.Configurations;
-import io.massifdb.expression.text.DateStyle;
-import io.massifdb.expression.text.IntervalStyle;
 import io.massifdb.expression.text.TextEncoding;
-import io.massifdb.expression.trigram.Similarity;
-import io.massifdb.expression.zone.TimeZoneSetting;
 import io.massifdb.kvapi.trace.TraceParent;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import java.math.BigDecimal;

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.NewerLabels;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.pgwire.MessageWriter;

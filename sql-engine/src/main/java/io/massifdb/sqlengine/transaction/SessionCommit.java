@@ -4,7 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
 import io.massifdb.sqlengine.cursor.CursorCommands;

@@ -4,7 +4,7 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
-import io.massifdb.expression.function.system.AdvisoryLocks;
+import io.massifdb.expression.call.AdvisoryLocks;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.LinkedHashMap;

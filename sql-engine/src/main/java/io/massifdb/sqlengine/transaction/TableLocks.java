@@ -1,9 +1,9 @@
 package io.massifdb.sqlengine.transaction;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.Names;

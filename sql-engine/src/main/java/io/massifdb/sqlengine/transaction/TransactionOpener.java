@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;

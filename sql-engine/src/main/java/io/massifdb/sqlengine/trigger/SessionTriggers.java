@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.trigger;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.execution.trigger.TriggerCall;

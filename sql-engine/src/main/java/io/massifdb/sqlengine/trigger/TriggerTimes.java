@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.trigger;
 
 import io.massifdb.execution.trigger.TriggerSite;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.algebra;
 
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;

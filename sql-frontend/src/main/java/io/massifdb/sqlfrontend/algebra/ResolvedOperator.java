@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.algebra;
 
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import org.apache.calcite.sql.SqlFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.algebra;
 
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.ResolvedFunction;
 
 /// A set-returning function in a `TableFunctionScan`.
 public final class TableFunctionOperator extends NamedOperator {

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.algebra;
 
+import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.memory.Headroom;
-import io.massifdb.expression.type.CommonType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;

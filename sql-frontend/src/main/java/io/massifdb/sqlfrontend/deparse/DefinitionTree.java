@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.deparse;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.expression.SqlException;

@@ -1,17 +1,17 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.search.Configurations;
+import io.massifdb.expression.datatype.search.Configurations;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;

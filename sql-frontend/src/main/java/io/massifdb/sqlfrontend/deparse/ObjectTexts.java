@@ -1,15 +1,15 @@
 package io.massifdb.sqlfrontend.deparse;
 
-import io.massifdb.catalog.CatalogCollations;
-import io.massifdb.catalog.CatalogNames;
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogCollations;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.catalog.routine.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

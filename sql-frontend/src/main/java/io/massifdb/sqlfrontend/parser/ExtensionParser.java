@@ -7,10 +7,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LP
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SCONST;
 
-import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;

@@ -2,9 +2,9 @@ package io.massifdb.sqlfrontend.parser;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.dependency.StoredText;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.lexer.SqlToken;

@@ -3,10 +3,10 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.DOT;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;

@@ -1,13 +1,13 @@
 package io.massifdb.sqlfrontend.parser;
 
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.bit.BitType;
+import io.massifdb.expression.datatype.bit.BitType;
+import io.massifdb.expression.type.IntervalFields;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.expression.value.IntervalFields;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.ignored.Ignored;
-import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.tree;
 
-import io.massifdb.catalog.extension.SearchObject;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.expression.call.Extension;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;

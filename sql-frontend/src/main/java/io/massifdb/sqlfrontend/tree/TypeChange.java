@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.tree;
 
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;

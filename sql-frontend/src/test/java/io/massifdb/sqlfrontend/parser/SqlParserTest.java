@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.IntervalFields;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.value.IntervalFields;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.LockingClause;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;

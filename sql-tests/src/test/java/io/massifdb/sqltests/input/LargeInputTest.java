@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

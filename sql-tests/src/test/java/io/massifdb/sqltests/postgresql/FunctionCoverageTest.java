@@ -2,7 +2,7 @@ package io.massifdb.sqltests.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.massifdb.sqltests.postgresql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.type.SqlType;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;

@@ -2,9 +2,9 @@ package io.massifdb.systemcatalog.builtin;
 
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
-import io.massifdb.expression.function.FunctionLibrary;
 import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.inverted.OperatorClasses;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.database.TableIndex;

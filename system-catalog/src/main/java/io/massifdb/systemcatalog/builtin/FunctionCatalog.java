@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.builtin;
 
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.systemcatalog.listing.ResourceLines;

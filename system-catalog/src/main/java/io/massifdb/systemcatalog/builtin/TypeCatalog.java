@@ -1,6 +1,6 @@
 package io.massifdb.systemcatalog.builtin;
 
-import io.massifdb.expression.range.RangeType;
+import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;

@@ -2,10 +2,10 @@ package io.massifdb.systemcatalog.cluster;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.type.SqlType;

@@ -6,7 +6,7 @@ import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.zone.ZoneConfiguration;
+import io.massifdb.catalog.descriptor.ZoneConfiguration;
 import io.massifdb.catalog.zone.Zones;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.placement.PlacementText;

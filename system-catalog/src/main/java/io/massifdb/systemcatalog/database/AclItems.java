@@ -2,8 +2,8 @@ package io.massifdb.systemcatalog.database;
 
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.privilege.DefaultPrivileges;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.DefaultPrivileges;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.database;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.systemcatalog.dependency.DependencyGraph;
 import io.massifdb.systemcatalog.dependency.Referenced;
 import java.util.Collections;

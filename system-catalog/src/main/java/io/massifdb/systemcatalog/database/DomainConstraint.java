@@ -2,7 +2,7 @@ package io.massifdb.systemcatalog.database;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;

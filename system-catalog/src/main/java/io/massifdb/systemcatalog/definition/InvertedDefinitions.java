@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.definition;
 
 import io.massifdb.catalog.descriptor.IndexMethod;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.systemcatalog.database.DatabaseView;

@@ -1,13 +1,13 @@
 package io.massifdb.systemcatalog.definition;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;

@@ -1,9 +1,9 @@
 package io.massifdb.systemcatalog.dependency;
 
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.type.SqlType;
 import org.jspecify.annotations.Nullable;
 

@@ -2,17 +2,17 @@ package io.massifdb.systemcatalog.extension;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.extension.DefinedDictionary;
-import io.massifdb.catalog.extension.InstalledExtension;
-import io.massifdb.catalog.extension.SearchObject;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.catalog.descriptor.DefinedDictionary;
+import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.inverted.OperatorClasses;
-import io.massifdb.expression.search.Configurations;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

@@ -1,13 +1,13 @@
 package io.massifdb.systemcatalog.extension;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.extension.DefinedConfiguration;
-import io.massifdb.catalog.extension.DefinedDictionary;
-import io.massifdb.catalog.extension.SearchObject;
+import io.massifdb.catalog.descriptor.DefinedConfiguration;
+import io.massifdb.catalog.descriptor.DefinedDictionary;
+import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.search.Configuration;
-import io.massifdb.expression.search.Configurations;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.text.Quoting;

@@ -2,18 +2,18 @@ package io.massifdb.systemcatalog.function;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogNames;
+import io.massifdb.catalog.descriptor.DefinedConfiguration;
+import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.extension.DefinedConfiguration;
-import io.massifdb.catalog.extension.DefinedDictionary;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.CatalogFunctionPort;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.system.CatalogFunctionPort;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.text.TextEncoding;

@@ -1,17 +1,17 @@
 package io.massifdb.systemcatalog.function;
 
-import io.massifdb.catalog.CatalogNames;
-import io.massifdb.catalog.CatalogTypes;
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;

@@ -2,8 +2,8 @@ package io.massifdb.systemcatalog.function;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.systemcatalog.database.DatabaseView;

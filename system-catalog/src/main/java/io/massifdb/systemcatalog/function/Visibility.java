@@ -1,6 +1,6 @@
 package io.massifdb.systemcatalog.function;
 
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;

@@ -1,16 +1,16 @@
 package io.massifdb.systemcatalog.informationschema;
 
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.function.system.TypeMeasures;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.expression.type.TypeMeasures;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.RelationView;

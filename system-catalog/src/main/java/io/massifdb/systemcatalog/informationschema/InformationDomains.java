@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.informationschema;
 
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.dependency.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;

@@ -2,7 +2,7 @@ package io.massifdb.systemcatalog.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.privilege.Membership;
+import io.massifdb.catalog.grant.Membership;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;

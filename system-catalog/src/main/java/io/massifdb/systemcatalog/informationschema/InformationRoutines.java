@@ -2,10 +2,10 @@ package io.massifdb.systemcatalog.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineBody;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.database.DatabaseView;

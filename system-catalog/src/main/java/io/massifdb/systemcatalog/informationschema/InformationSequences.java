@@ -2,8 +2,8 @@ package io.massifdb.systemcatalog.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.expression.function.system.TypeMeasures;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeMeasures;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.pgcatalog.PgSequence;
 import io.massifdb.systemcatalog.table.CatalogTable;

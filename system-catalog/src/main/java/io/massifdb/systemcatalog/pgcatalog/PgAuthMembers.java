@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.privilege.Membership;
+import io.massifdb.catalog.grant.Membership;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;

@@ -1,8 +1,8 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.expression.type.Casts.Context;
-import io.massifdb.expression.type.UserCasts.UserCast;
+import io.massifdb.expression.datatype.Casts.Context;
+import io.massifdb.expression.datatype.UserCasts.UserCast;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.FixedTable;

@@ -1,13 +1,13 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.catalog.privilege.Privilege;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.AccessMethods;

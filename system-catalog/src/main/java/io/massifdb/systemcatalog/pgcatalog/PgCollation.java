@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.catalog.CatalogCollations;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.name.CatalogCollations;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.systemcatalog.database.DatabaseView;

@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;

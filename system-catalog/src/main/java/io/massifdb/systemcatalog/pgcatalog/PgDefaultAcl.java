@@ -3,7 +3,7 @@ package io.massifdb.systemcatalog.pgcatalog;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.privilege.DefaultPrivileges;
+import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;

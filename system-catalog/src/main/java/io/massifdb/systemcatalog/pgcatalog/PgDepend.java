@@ -2,15 +2,15 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.systemcatalog.database.Address;

@@ -2,13 +2,13 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Installations;
+import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.catalog.extension.Installations;
-import io.massifdb.catalog.extension.InstalledExtension;
-import io.massifdb.catalog.extension.SearchObject;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;

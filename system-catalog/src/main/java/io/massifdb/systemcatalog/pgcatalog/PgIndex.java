@@ -1,6 +1,6 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.TableDescriptor;

@@ -1,8 +1,8 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.privilege.LanguagePrivileges;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.descriptor.LanguagePrivileges;
+import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.FixedTable;

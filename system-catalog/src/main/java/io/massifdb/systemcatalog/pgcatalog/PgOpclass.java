@@ -1,8 +1,8 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.inverted.OperatorClass;
-import io.massifdb.expression.inverted.OperatorClasses;
+import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.database.DatabaseView;

@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;

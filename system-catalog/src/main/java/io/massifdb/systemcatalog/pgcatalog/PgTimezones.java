@@ -1,6 +1,6 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.expression.zone.ZoneState;
+import io.massifdb.expression.datetime.ZoneState;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;

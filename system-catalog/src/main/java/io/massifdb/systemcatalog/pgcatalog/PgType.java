@@ -1,9 +1,9 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.catalog.ArrayTypeNames;
-import io.massifdb.catalog.dependency.Definition;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.catalog.privilege.Privilege;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.catalog.name.ArrayTypeNames;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;

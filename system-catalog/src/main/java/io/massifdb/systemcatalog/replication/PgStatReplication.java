@@ -3,7 +3,7 @@ package io.massifdb.systemcatalog.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.Owner;
-import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;

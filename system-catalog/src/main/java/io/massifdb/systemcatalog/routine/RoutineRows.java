@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.descriptor.RoutineOptions;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineBody;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.catalog.routine.RoutineParameter.Mode;
 import io.massifdb.expression.collect.Each;

@@ -4,7 +4,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;

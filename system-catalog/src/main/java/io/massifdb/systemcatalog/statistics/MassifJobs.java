@@ -2,8 +2,8 @@ package io.massifdb.systemcatalog.statistics;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.privilege.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.systemcatalog.activity.PgStatActivity;
 import io.massifdb.systemcatalog.activity.ShownStatements;

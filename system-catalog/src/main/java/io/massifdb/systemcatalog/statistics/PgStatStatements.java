@@ -1,6 +1,6 @@
 package io.massifdb.systemcatalog.statistics;
 
-import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.state.StatementCost;

@@ -1,6 +1,6 @@
 package io.massifdb.systemcatalog.table;
 
-import io.massifdb.catalog.privilege.PredefinedRole;
+import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.systemcatalog.database.DatabaseView;

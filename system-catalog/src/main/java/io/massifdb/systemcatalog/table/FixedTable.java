@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.table;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.listing.ResourceLines;

@@ -1,11 +1,11 @@
 package io.massifdb.execution.flow.worker;
 
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.hashtable.KeyBytes;
+import io.massifdb.expression.hashtable.KeyTable;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyBytes;
-import io.massifdb.expression.vector.KeyTable;
 import io.massifdb.expression.vector.Vector;
 import java.util.List;
 import java.util.function.ObjIntConsumer;

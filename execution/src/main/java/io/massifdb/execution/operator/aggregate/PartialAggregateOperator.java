@@ -2,9 +2,9 @@ package io.massifdb.execution.operator.aggregate;
 
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.program.PartialGroups;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyFilter;
 import io.massifdb.planner.plan.PhysicalPlan.PartialAggregate;
 import java.util.ArrayDeque;
 import java.util.Deque;

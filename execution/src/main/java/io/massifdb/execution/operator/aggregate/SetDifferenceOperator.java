@@ -2,9 +2,9 @@ package io.massifdb.execution.operator.aggregate;
 
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
+import io.massifdb.expression.hashtable.KeyBytes;
+import io.massifdb.expression.hashtable.KeyTable;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyBytes;
-import io.massifdb.expression.vector.KeyTable;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import java.util.Arrays;
 import java.util.List;

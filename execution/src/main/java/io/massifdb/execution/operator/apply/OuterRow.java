@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.apply;
 
 import io.massifdb.execution.operator.ScopedEvaluation;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.massifdb.execution.operator.gather;
 
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.codec.BatchCodec;
+import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyFilter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.massifdb.execution.flow.FlowTargets;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.profile.PlanProfile;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Priority;

@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.join;
 
-import io.massifdb.expression.vector.KeyTable;
+import io.massifdb.expression.hashtable.KeyTable;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import org.jspecify.annotations.Nullable;

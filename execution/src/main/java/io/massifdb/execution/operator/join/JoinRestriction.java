@@ -1,9 +1,9 @@
 package io.massifdb.execution.operator.join;
 
 import io.massifdb.execution.operator.Restrictable;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.expression.hashtable.KeyFilter;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.plan.JoinKind;
 import java.util.List;
 

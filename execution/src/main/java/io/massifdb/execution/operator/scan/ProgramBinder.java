@@ -1,13 +1,13 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.operator.ScopedEvaluation;
-import io.massifdb.expression.Expression;
-import io.massifdb.expression.Expression.Column;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
 import io.massifdb.expression.program.ScanProgram;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;

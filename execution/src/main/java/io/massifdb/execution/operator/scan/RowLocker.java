@@ -3,7 +3,7 @@ package io.massifdb.execution.operator.scan;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;

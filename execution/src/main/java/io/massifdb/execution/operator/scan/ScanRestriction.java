@@ -1,10 +1,10 @@
 package io.massifdb.execution.operator.scan;
 
 import io.massifdb.execution.operator.Restrictable;
-import io.massifdb.expression.Expression.Column;
+import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.program.ScanAggregation;
 import io.massifdb.expression.program.ScanProgram;
-import io.massifdb.expression.vector.KeyFilter;
+import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import java.util.ArrayList;
 import java.util.List;

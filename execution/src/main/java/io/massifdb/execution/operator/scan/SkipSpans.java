@@ -2,8 +2,8 @@ package io.massifdb.execution.operator.scan;
 
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.expression.Expression.Constant;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.expression.Expression;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.RowCodec;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Batch;

@@ -1,7 +1,7 @@
 package io.massifdb.execution.operator.sort;
 
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.Comparisons;
+import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;

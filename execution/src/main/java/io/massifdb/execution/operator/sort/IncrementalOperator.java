@@ -2,10 +2,10 @@ package io.massifdb.execution.operator.sort;
 
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.expression.vector.KeyFilter;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.List;
 import java.util.function.UnaryOperator;

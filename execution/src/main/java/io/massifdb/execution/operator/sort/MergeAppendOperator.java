@@ -2,7 +2,7 @@ package io.massifdb.execution.operator.sort;
 
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.SortKey;

@@ -1,10 +1,10 @@
 package io.massifdb.execution.operator.window;
 
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.planner.plan.WindowFrame;

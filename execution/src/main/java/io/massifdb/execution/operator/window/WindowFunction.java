@@ -2,10 +2,10 @@ package io.massifdb.execution.operator.window;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.aggregate.Accumulator;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.planner.plan.WindowCall;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.massifdb.execution.write.fastpath;
 
 import io.massifdb.execution.operator.GivenRows;
-import io.massifdb.expression.Expression;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;

@@ -2,7 +2,7 @@ package io.massifdb.execution.write.partition;
 
 import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.plan.PhysicalPlan;
 import java.util.ArrayList;
 import java.util.List;

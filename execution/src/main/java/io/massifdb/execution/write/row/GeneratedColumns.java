@@ -1,8 +1,8 @@
 package io.massifdb.execution.write.row;
 
 import io.massifdb.execution.operator.Expressions;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.planner.plan.GeneratedValue;

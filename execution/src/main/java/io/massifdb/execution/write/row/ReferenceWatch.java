@@ -12,7 +12,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlException.Subject;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.text.TextFormat;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;

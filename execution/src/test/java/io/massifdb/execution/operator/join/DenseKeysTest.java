@@ -2,8 +2,8 @@ package io.massifdb.execution.operator.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.hashtable.KeyTable;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.vector.KeyTable;
 import io.massifdb.expression.vector.Vector;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.MapDataAccess;
 import io.massifdb.execution.QueryHarness;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.planner.plan.Locking;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

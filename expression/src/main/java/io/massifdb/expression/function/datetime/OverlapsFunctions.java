@@ -1,6 +1,6 @@
 package io.massifdb.expression.function.datetime;
 
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;

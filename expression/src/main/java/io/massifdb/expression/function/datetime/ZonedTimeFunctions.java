@@ -4,11 +4,11 @@ import static io.massifdb.expression.function.Arguments.integer;
 import static io.massifdb.expression.function.Arguments.interval;
 import static io.massifdb.expression.function.Arguments.text;
 
-import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.ZonedTimes;
-import io.massifdb.expression.zone.Zones;
 
 /// Operators and functions on `timetz` ([ZonedTimes]).
 public final class ZonedTimeFunctions {

@@ -2,7 +2,7 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.text.DateTimeText;
+import io.massifdb.expression.datetime.DateTimeText;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.zone.Zone;
 import java.time.DateTimeException;

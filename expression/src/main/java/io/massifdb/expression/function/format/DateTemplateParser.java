@@ -2,11 +2,11 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datetime.DateTimeText;
+import io.massifdb.expression.datetime.DateWords;
 import io.massifdb.expression.function.format.DateFields.Field;
 import io.massifdb.expression.function.format.DatePattern.Keyword;
 import io.massifdb.expression.function.format.DatePattern.Literal;
-import io.massifdb.expression.text.DateTimeText;
-import io.massifdb.expression.text.DateWords;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;

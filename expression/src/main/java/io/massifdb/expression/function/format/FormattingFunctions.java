@@ -3,8 +3,8 @@ package io.massifdb.expression.function.format;
 import static io.massifdb.expression.function.Arguments.integer;
 import static io.massifdb.expression.function.Arguments.text;
 
+import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.Numeric;
 

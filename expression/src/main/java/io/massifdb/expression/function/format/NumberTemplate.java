@@ -2,9 +2,9 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datetime.DateTimeText;
 import io.massifdb.expression.function.format.NumberPattern.Element;
 import io.massifdb.expression.function.format.NumberPattern.Kind;
-import io.massifdb.expression.text.DateTimeText;
 import io.massifdb.expression.value.Numeric;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -2,10 +2,10 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.datetime.DateTimeText;
 import io.massifdb.expression.function.format.NumberPattern.Element;
 import io.massifdb.expression.function.format.NumberPattern.Kind;
-import io.massifdb.expression.text.DateTimeText;
-import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import java.math.BigDecimal;

@@ -6,9 +6,9 @@ import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import java.util.ArrayList;

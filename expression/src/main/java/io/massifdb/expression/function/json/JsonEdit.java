@@ -7,7 +7,7 @@ import static io.massifdb.expression.function.Arguments.truth;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

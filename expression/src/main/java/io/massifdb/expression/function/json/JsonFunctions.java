@@ -7,15 +7,15 @@ import static io.massifdb.expression.function.Arguments.value;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function.CallSite;
-import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function.CallSite;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.hstore.Hstore;
+import io.massifdb.expression.datetime.DateStyle;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.hstore.Hstore;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.memory.LongLoop;
-import io.massifdb.expression.text.DateStyle;
-import io.massifdb.expression.text.JsonText;
-import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -54,7 +54,7 @@ public final class JsonFunctions {
         "jsonb_pretty(jsonb) text", (a, _) -> JsonPretty.write(JsonText.parse(text(a, 0))));
   }
 
-  static String typeName(Object value) {
+  public static String typeName(Object value) {
     return switch (value) {
       case Map<?, ?> _ -> "object";
       case List<?> _ -> "array";
@@ -295,7 +295,7 @@ public final class JsonFunctions {
     return joined;
   }
 
-  static Map<String, Object> copy(Map<?, ?> object) {
+  public static Map<String, Object> copy(Map<?, ?> object) {
     Map<String, Object> copy = JsonText.newObject();
     for (Map.Entry<?, ?> entry : object.entrySet()) {
       LongLoop.turn(copy.size());

@@ -1,8 +1,8 @@
 package io.massifdb.expression.function.json;
 
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
-import io.massifdb.expression.text.JsonText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,10 +5,14 @@ import static io.massifdb.expression.function.Arguments.truth;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function.CallSite;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonPath;
+import io.massifdb.expression.json.JsonPathParser;
+import io.massifdb.expression.json.JsonPathSteps;
+import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.json.JsonbReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

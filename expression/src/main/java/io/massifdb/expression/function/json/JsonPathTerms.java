@@ -1,7 +1,8 @@
 package io.massifdb.expression.function.json;
 
-import io.massifdb.expression.function.json.JsonPath.Node;
 import io.massifdb.expression.inverted.TermQuery;
+import io.massifdb.expression.json.JsonPath;
+import io.massifdb.expression.json.JsonPath.Node;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

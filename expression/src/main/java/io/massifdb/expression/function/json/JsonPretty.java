@@ -1,7 +1,7 @@
 package io.massifdb.expression.function.json;
 
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.memory.Headroom;
-import io.massifdb.expression.text.JsonText;
 import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.Map;

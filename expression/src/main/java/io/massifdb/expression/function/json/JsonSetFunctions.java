@@ -5,10 +5,10 @@ import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.function.Function;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.admission.Work;

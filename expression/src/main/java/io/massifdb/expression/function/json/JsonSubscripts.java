@@ -4,7 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.array.ArrayElements;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,9 +1,10 @@
 package io.massifdb.expression.function.json;
 
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.inverted.TermQuery;
 import io.massifdb.expression.inverted.TermScheme;
-import io.massifdb.expression.text.JsonText;
+import io.massifdb.expression.json.JsonPathParser;
+import io.massifdb.expression.json.JsonText;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Numeric;

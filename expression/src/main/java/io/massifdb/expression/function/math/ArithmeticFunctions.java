@@ -6,8 +6,8 @@ import static io.massifdb.expression.function.Arguments.real;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.type.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.NumericArithmetic;

@@ -8,11 +8,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.Comparisons;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;

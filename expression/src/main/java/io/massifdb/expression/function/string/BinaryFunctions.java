@@ -7,13 +7,13 @@ import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
-import io.massifdb.expression.text.TextParser;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -5,7 +5,7 @@ import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.TextEncoding;
 import java.nio.ByteBuffer;

@@ -2,12 +2,12 @@ package io.massifdb.expression.function.string;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.function.Function;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.text.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import org.jspecify.annotations.Nullable;

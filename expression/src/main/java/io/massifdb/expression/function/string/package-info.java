@@ -1,4 +1,4 @@
-/** Functions on text and bytea, including encodings and digests. */
+/// Functions on text and bytea, including patterns, encodings and digests.
 @NullMarked
 package io.massifdb.expression.function.string;
 

@@ -2,8 +2,9 @@ package io.massifdb.expression.function.system;
 
 import static io.massifdb.expression.function.Arguments.integer;
 
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.call.AdvisoryLocks;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import org.jspecify.annotations.Nullable;
 

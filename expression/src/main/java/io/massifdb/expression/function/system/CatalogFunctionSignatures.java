@@ -2,10 +2,10 @@ package io.massifdb.expression.function.system;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.extension.Extension;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;

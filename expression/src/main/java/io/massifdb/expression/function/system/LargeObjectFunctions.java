@@ -2,7 +2,8 @@ package io.massifdb.expression.function.system;
 
 import static io.massifdb.expression.function.Arguments.integer;
 
-import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.call.LargeObjects;
 import io.massifdb.expression.function.FunctionRegistry;
 import org.jspecify.annotations.Nullable;
 

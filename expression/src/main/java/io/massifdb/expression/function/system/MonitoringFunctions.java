@@ -2,8 +2,8 @@ package io.massifdb.expression.function.system;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;

@@ -1,6 +1,6 @@
 package io.massifdb.expression.function.system;
 
-import io.massifdb.expression.function.Function.Flag;
+import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import java.util.ArrayList;
 import java.util.List;

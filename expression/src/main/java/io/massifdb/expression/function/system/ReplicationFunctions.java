@@ -4,12 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.call.SlotAccess;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.function.Arguments;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.text.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Lsns;

@@ -1,4 +1,4 @@
-/** Functions that need the session or the catalog, and the ports through which they reach them. */
+/// Functions that need the session or the catalog.
 @NullMarked
 package io.massifdb.expression.function.system;
 

@@ -3,7 +3,7 @@ package io.massifdb.server.console.api;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.health.RangeHealth;
-import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.server.console.api.SqlAnswers.Tables;
 import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.RangeMap;

@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.replication.slot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.expression.codec.ByteReader;
-import io.massifdb.expression.codec.ByteWriter;
+import io.massifdb.expression.bytes.ByteReader;
+import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;

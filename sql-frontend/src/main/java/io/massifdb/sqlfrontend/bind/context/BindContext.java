@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.bind.context;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.StoredRows;

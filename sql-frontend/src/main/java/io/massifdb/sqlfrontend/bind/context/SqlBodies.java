@@ -1,10 +1,10 @@
 package io.massifdb.sqlfrontend.bind.context;
 
-import io.massifdb.catalog.CatalogNames;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.collect.Each;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.bind.context;
 
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import java.util.List;
 import java.util.Optional;

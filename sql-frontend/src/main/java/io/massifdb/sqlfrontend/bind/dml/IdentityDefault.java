@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.dml;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.scope.Binding;

@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.bind.dml;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.text.CanonicalText;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.CanonicalText;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.Comparator;

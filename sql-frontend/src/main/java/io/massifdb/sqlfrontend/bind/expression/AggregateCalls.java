@@ -4,7 +4,7 @@ import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.AggregateOperator;
 import io.massifdb.sqlfrontend.algebra.Operators;

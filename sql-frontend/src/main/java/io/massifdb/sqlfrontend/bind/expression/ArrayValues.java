@@ -2,10 +2,10 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.geometry.ShapeFunctions;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.geometry.ShapeFunctions;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;

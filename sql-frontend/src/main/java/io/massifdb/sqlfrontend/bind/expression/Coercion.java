@@ -2,8 +2,8 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.type.Casts;
-import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;

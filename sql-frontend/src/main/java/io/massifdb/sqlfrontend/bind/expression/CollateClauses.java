@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.CatalogCollations;
+import io.massifdb.catalog.name.CatalogCollations;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.collation.Derivation;
+import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.scope.Binding;

@@ -2,11 +2,11 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogNames;
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RowType;

@@ -2,15 +2,15 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogExtensions;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collation.AsciiFunctions;
+import io.massifdb.expression.call.AsciiFunctions;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.algebra.Operators;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.bind.context.BindContext;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.Function;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;

@@ -1,17 +1,17 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.catalog.CatalogExtensions;
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collation.AsciiFunctions;
+import io.massifdb.expression.call.AsciiFunctions;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.function.RoutineFunctions;
-import io.massifdb.expression.search.QueryingFunctions;
-import io.massifdb.expression.type.Casts;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.search.QueryingFunctions;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.bind.scope.Binding;

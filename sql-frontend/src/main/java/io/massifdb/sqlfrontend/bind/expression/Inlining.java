@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RoutineOptions;
 import io.massifdb.catalog.routine.RoutineBody;
-import io.massifdb.catalog.routine.RoutineOptions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;

@@ -2,14 +2,14 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.context.BindContext;

@@ -2,18 +2,18 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.catalog.routine.RoutineParameter.Mode;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.extension.Extension;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.tree.Expr;

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.scope.Binding;

@@ -1,14 +1,14 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.SearchOrder;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.range.RangeConstructors;
-import io.massifdb.expression.type.Casts;
+import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.range.RangeConstructors;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;

@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.context.SystemRelations;

@@ -1,9 +1,9 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.text.TextFormat;
-import io.massifdb.expression.text.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.sqlfrontend.tree.Trees;

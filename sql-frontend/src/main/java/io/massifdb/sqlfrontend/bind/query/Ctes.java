@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.query;
 
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;

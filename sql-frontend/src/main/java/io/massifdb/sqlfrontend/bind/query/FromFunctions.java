@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.routine.CatalogRoutines;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;

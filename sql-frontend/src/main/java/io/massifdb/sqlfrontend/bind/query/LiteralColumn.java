@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.type.CommonType;
+import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;

@@ -2,10 +2,10 @@ package io.massifdb.sqlfrontend.bind.query;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.expression.function.Function;
-import io.massifdb.expression.function.FunctionLibrary;
-import io.massifdb.expression.function.ResolvedFunction;
-import io.massifdb.expression.function.RoutineFunctions;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.ResolvedOperator;
 import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;

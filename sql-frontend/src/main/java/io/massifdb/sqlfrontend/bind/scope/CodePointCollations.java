@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
-import io.massifdb.expression.collation.AsciiFunctions;
+import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;

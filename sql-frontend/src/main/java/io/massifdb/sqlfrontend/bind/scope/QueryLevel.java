@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.ResolvedFunction;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.WindowSpec;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
-import io.massifdb.catalog.CatalogTypes;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.context.BindContext;

@@ -1,0 +1,55 @@
+package io.massifdb.catalog.codec;
+
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Message;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.proto.CatalogProto;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
+import java.util.List;
+
+/// Finds out which format feature a node needs to understand a descriptor. An older node would skip
+/// the fields that it does not know, and so write past a trigger or read past a policy. The stored
+/// message decides, so that no new feature can forget its gate.
+public final class DescriptorFormatCodec {
+
+  private DescriptorFormatCodec() {}
+
+  public static FormatFeature featureOf(Descriptor descriptor) {
+    return ofValue(DescriptorCodec.message(descriptor));
+  }
+
+  private static FormatFeature ofValue(Object value) {
+    return switch (value) {
+      case CatalogProto.Type.BuiltIn type ->
+          FormatFeature.later(TypeKind.valueOf(type.getKind()).feature(), ofFields(type));
+      case Message message -> ofFields(message);
+      case List<?> values ->
+          values.stream()
+              .map(DescriptorFormatCodec::ofValue)
+              .reduce(FormatFeature.BASE, FormatFeature::later);
+      case EnumValueDescriptor constant -> ofNumber(constant.getNumber());
+      default -> FormatFeature.BASE;
+    };
+  }
+
+  private static FormatFeature ofFields(Message message) {
+    return message.getAllFields().entrySet().stream()
+        .map(it -> FormatFeature.later(ofNumber(it.getKey().getNumber()), ofValue(it.getValue())))
+        .reduce(FormatFeature.BASE, FormatFeature::later);
+  }
+
+  /// Each format version numbers its fields and enum constants in a block of its own.
+  private static FormatFeature ofNumber(int number) {
+    if (number >= 3000) {
+      return FormatFeature.PENDING_DETACH;
+    }
+    if (number >= 2000) {
+      return FormatFeature.DESCRIPTOR_FIELDS_FROM_2000;
+    }
+    if (number >= 1000) {
+      return FormatFeature.DESCRIPTOR_FIELDS_FROM_1000;
+    }
+    return number >= 140 ? FormatFeature.APPLICATION_OBJECTS : FormatFeature.BASE;
+  }
+}

@@ -1,0 +1,260 @@
+package io.massifdb.catalog.codec;
+
+import static io.massifdb.catalog.codec.DescriptorCodec.map;
+
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.RowSecurity;
+import io.massifdb.catalog.descriptor.SchemaState;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.catalog.proto.CatalogProto.Check;
+import io.massifdb.catalog.proto.CatalogProto.Column;
+import io.massifdb.catalog.proto.CatalogProto.Index;
+import io.massifdb.catalog.proto.CatalogProto.IndexAccess;
+import io.massifdb.catalog.proto.CatalogProto.Reference;
+import io.massifdb.catalog.proto.CatalogProto.State;
+import io.massifdb.catalog.proto.CatalogProto.Stored;
+import io.massifdb.catalog.proto.CatalogProto.Table;
+import java.util.Optional;
+
+/// The part of [DescriptorCodec] about tables and views.
+final class TableCodec {
+  private TableCodec() {}
+
+  static Table encode(TableDescriptor table) {
+    TableProperties properties = table.properties();
+    Table.Builder message =
+        Table.newBuilder()
+            .setDatabaseId(table.databaseId())
+            .setSchemaId(table.schemaId())
+            .setOwner(table.owner().storedName())
+            .setOwnerId(table.owner().roleId())
+            .addAllPrivileges(AccessCodec.encodeGrants(properties.privileges()))
+            .setKind(Table.Kind.valueOf(table.kind().name()))
+            .addAllColumns(map(table.columns(), TableCodec::encodeColumn))
+            .setPrimary(encodeIndex(table.primary()))
+            .addAllIndexes(map(table.indexes(), TableCodec::encodeIndex))
+            .addAllChecks(map(table.checks(), TableCodec::encodeCheck))
+            .addAllForeignKeys(map(table.foreignKeys(), TableCodec::encodeForeignKey))
+            .setNextColumnId(table.nextColumnId())
+            .setNextIndexId(table.nextIndexId())
+            .setOnCommit(Table.OnCommit.valueOf(properties.onCommit().name()))
+            .setPopulated(properties.populated())
+            .setCheckOption(Table.CheckOption.valueOf(properties.checkOption().name()));
+    for (TableProperties.Comment comment : properties.comments()) {
+      message
+          .addCommentsBuilder()
+          .setOn(comment.on())
+          .setName(comment.name())
+          .setText(comment.text());
+    }
+    if (!properties.triggers().equals(TableTriggers.NONE)) {
+      message.setTriggers(TriggerCodec.encode(properties.triggers()));
+    }
+    if (!properties.security().equals(RowSecurity.NONE)) {
+      message.setSecurity(RowSecurityCodec.encode(properties.security()));
+    }
+    if (!table.partitioning().equals(Partitioning.NONE)) {
+      message.setPartitions(PartitioningCodec.encode(table.partitioning()));
+    }
+    if (!properties.zone().isInherited()) {
+      message.setZone(ZoneCodec.encode(properties.zone()));
+    }
+    if (!properties.replication().equals(TableReplication.NONE)) {
+      message.setReplication(ReplicationCodec.encode(properties.replication()));
+    }
+    Optional.ofNullable(table.viewSql()).ifPresent(message::setViewSql);
+    return message.build();
+  }
+
+  static TableDescriptor decode(Stored stored) {
+    Table table = stored.getTable();
+    return new TableDescriptor(
+        stored.getId(),
+        table.getDatabaseId(),
+        table.getSchemaId(),
+        stored.getName(),
+        TableDescriptor.Kind.valueOf(table.getKind().name()),
+        map(table.getColumnsList(), TableCodec::decodeColumn),
+        decodeIndex(table.getPrimary()),
+        map(table.getIndexesList(), TableCodec::decodeIndex),
+        map(table.getChecksList(), TableCodec::decodeCheck),
+        map(table.getForeignKeysList(), TableCodec::decodeForeignKey),
+        table.getNextColumnId(),
+        table.getNextIndexId(),
+        stored.getVersion(),
+        table.hasViewSql() ? table.getViewSql() : null,
+        new Owner(table.getOwnerId(), table.getOwner()),
+        new TableProperties(
+            TableProperties.OnCommit.valueOf(table.getOnCommit().name()),
+            table.getPopulated(),
+            map(
+                table.getCommentsList(),
+                it -> new TableProperties.Comment(it.getOn(), it.getName(), it.getText())),
+            AccessCodec.decodeGrants(table.getPrivilegesList()),
+            TableProperties.CheckOption.valueOf(table.getCheckOption().name()),
+            RowSecurityCodec.decode(table.getSecurity()),
+            TriggerCodec.decode(table.getTriggers()),
+            ReplicationCodec.decode(table.getReplication()),
+            ZoneCodec.decode(table.getZone()),
+            PartitioningCodec.decode(table.getPartitions())));
+  }
+
+  private static Column encodeColumn(ColumnDescriptor column) {
+    Column.Builder message =
+        Column.newBuilder()
+            .setId(column.id())
+            .setName(column.name())
+            .setType(TypeCodec.encodeType(column.type()))
+            .setNullable(column.nullable())
+            .setHidden(column.hidden())
+            .setCodePointCollation(column.codePointCollation())
+            .setState(State.valueOf(column.state().name()))
+            .setOwnedSequenceId(column.ownedSequenceId())
+            .setFilling(Column.Filling.valueOf(column.filling().name()));
+    Optional.ofNullable(column.defaultSql()).ifPresent(message::setDefaultSql);
+    Optional.ofNullable(column.missing()).ifPresent(message::setMissing);
+    return message.build();
+  }
+
+  private static ColumnDescriptor decodeColumn(Column column) {
+    return new ColumnDescriptor(
+        column.getId(),
+        column.getName(),
+        TypeCodec.decodeType(column.getType()),
+        column.getNullable(),
+        column.hasDefaultSql() ? column.getDefaultSql() : null,
+        column.getHidden(),
+        SchemaState.valueOf(column.getState().name()),
+        column.getOwnedSequenceId(),
+        ColumnDescriptor.Filling.valueOf(column.getFilling().name()),
+        column.hasMissing() ? column.getMissing() : null,
+        column.getCodePointCollation());
+  }
+
+  private static Index encodeIndex(IndexDescriptor index) {
+    Index.Builder message =
+        Index.newBuilder()
+            .setId(index.id())
+            .setOid(index.oid())
+            .setName(index.name())
+            .setUnique(index.unique())
+            .addAllStoredColumnIds(index.storedColumnIds())
+            .setState(State.valueOf(index.state().name()))
+            .setConstraint(index.constraint())
+            .setConditionColumnId(index.conditionColumnId())
+            .setPrimaryKey(index.primaryKey())
+            .setTiming(Reference.Timing.valueOf(index.timing().name()))
+            .setNullsNotDistinct(index.nullsNotDistinct())
+            .setPredicateChanged(index.predicateChanged())
+            .addAllOriginalColumnNames(index.originalColumnNames());
+    for (IndexColumn key : index.columns()) {
+      message
+          .addColumnsBuilder()
+          .setColumnId(key.columnId())
+          .setDescending(key.descending())
+          .setNullsFirst(key.nullsFirst())
+          .setCodePointCollation(key.codePointCollation());
+    }
+    IndexMethod method = index.method();
+    if (method != null) {
+      message
+          .getAccessBuilder()
+          .setMethod(method.name())
+          .addAllOperatorClasses(method.classes())
+          .addAllOptions(method.options())
+          .addAllExclusionOperators(method.operators());
+    }
+    Optional.ofNullable(index.predicateSql()).ifPresent(message::setPredicateSql);
+    return message.build();
+  }
+
+  private static IndexDescriptor decodeIndex(Index index) {
+    return new IndexDescriptor(
+        index.getId(),
+        index.getOid(),
+        index.getName(),
+        index.getUnique(),
+        map(
+            index.getColumnsList(),
+            it ->
+                new IndexColumn(
+                    it.getColumnId(),
+                    it.getDescending(),
+                    it.getNullsFirst(),
+                    it.getCodePointCollation())),
+        index.getStoredColumnIdsList(),
+        SchemaState.valueOf(index.getState().name()),
+        index.getConstraint(),
+        index.hasPredicateSql() ? index.getPredicateSql() : null,
+        index.getConditionColumnId(),
+        index.getPrimaryKey(),
+        ForeignKey.Timing.valueOf(index.getTiming().name()),
+        index.getNullsNotDistinct(),
+        index.hasAccess() ? decodeMethod(index.getAccess()) : null,
+        index.getPredicateChanged(),
+        index.getOriginalColumnNamesList());
+  }
+
+  private static IndexMethod decodeMethod(IndexAccess access) {
+    return new IndexMethod(
+        access.getMethod(),
+        access.getOperatorClassesList(),
+        access.getOptionsList(),
+        access.getExclusionOperatorsList());
+  }
+
+  private static Check encodeCheck(CheckConstraint check) {
+    return Check.newBuilder()
+        .setName(check.name())
+        .setExpressionSql(check.expressionSql())
+        .addAllColumnIds(check.columnIds())
+        .setValidated(check.validated())
+        .build();
+  }
+
+  private static CheckConstraint decodeCheck(Check check) {
+    return new CheckConstraint(
+        check.getName(), check.getExpressionSql(), check.getColumnIdsList(), check.getValidated());
+  }
+
+  private static Reference encodeForeignKey(ForeignKey key) {
+    return Reference.newBuilder()
+        .setOid(key.oid())
+        .setName(key.name())
+        .addAllColumnIds(key.columnIds())
+        .setReferencedTableId(key.referencedTableId())
+        .addAllReferencedColumnIds(key.referencedColumnIds())
+        .setOnDelete(Reference.Action.valueOf(key.onDelete().name()))
+        .setOnUpdate(Reference.Action.valueOf(key.onUpdate().name()))
+        .setMatchFull(key.matchFull())
+        .setTiming(Reference.Timing.valueOf(key.timing().name()))
+        .setValidated(key.validated())
+        .addAllSetOnDelete(key.setOnDelete())
+        .build();
+  }
+
+  private static ForeignKey decodeForeignKey(Reference key) {
+    return new ForeignKey(
+        key.getOid(),
+        key.getName(),
+        key.getColumnIdsList(),
+        key.getReferencedTableId(),
+        key.getReferencedColumnIdsList(),
+        ForeignKey.Action.valueOf(key.getOnDelete().name()),
+        ForeignKey.Action.valueOf(key.getOnUpdate().name()),
+        key.getMatchFull(),
+        ForeignKey.Timing.valueOf(key.getTiming().name()),
+        key.getValidated(),
+        key.getSetOnDeleteList());
+  }
+}

@@ -1,0 +1,32 @@
+package io.massifdb.catalog.descriptor;
+
+import io.massifdb.kvapi.placement.Placement;
+import io.massifdb.kvapi.placement.Requirement;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What CONFIGURE ZONE has set on one object. A field that is null is inherited. [Placement] says
+/// what the fields mean.
+public record ZoneConfiguration(
+    @Nullable Integer replicas,
+    @Nullable List<Requirement> constraints,
+    @Nullable List<Requirement> leasePreferences,
+    @Nullable Integer gcTtlSeconds) {
+  public static final ZoneConfiguration INHERITED = new ZoneConfiguration(null, null, null, null);
+
+  public boolean isInherited() {
+    return equals(INHERITED);
+  }
+
+  /// With the parent's value for each field that is not set here.
+  public Placement under(Placement parent) {
+    return isInherited()
+        ? parent
+        : new Placement(
+            replicas == null ? parent.replicas() : replicas,
+            constraints == null ? parent.constraints() : constraints,
+            leasePreferences == null ? parent.leasePreferences() : leasePreferences,
+            gcTtlSeconds == null ? parent.gcTtl() : Duration.ofSeconds(gcTtlSeconds));
+  }
+}

@@ -1,0 +1,138 @@
+package io.massifdb.catalog.name;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DefinedCollation;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Looks up collations. Those of one name in several schemas have the same rules, so that a stored
+/// definition needs no schema to mean one.
+public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
+  /// A collation of a user's, and where it is.
+  public record Found(SchemaDescriptor schema, DefinedCollation defined) {
+    /// The owner of the schema once its own is dropped.
+    public Owner owner(CatalogSnapshot catalog) {
+      return catalog
+          .role(defined.ownerId())
+          .map(it -> Owner.ofRole(it.id()))
+          .orElse(schema.owner());
+    }
+  }
+
+  public List<Found> all() {
+    List<Found> all = new ArrayList<>();
+    for (SchemaDescriptor schema : catalog.schemas(databaseId)) {
+      schema.collations().forEach(defined -> all.add(new Found(schema, defined)));
+    }
+    return all;
+  }
+
+  public Optional<Found> defined(String name) {
+    return namesakes(name).stream().findFirst();
+  }
+
+  /// The one of this schema if there are several.
+  public Optional<Found> defined(String name, long schemaId) {
+    return namesakes(name).stream()
+        .filter(it -> it.schema().id() == schemaId)
+        .findFirst()
+        .or(() -> defined(name));
+  }
+
+  public List<Found> namesakes(String name) {
+    return all().stream().filter(it -> it.defined().name().equals(name)).toList();
+  }
+
+  /// 42501 if only schemas that the role may not use have a collation of this name.
+  public void requireUsable(String name, Rights role) {
+    List<Found> namesakes = namesakes(name);
+    if (!namesakes.isEmpty()
+        && BuiltInCollations.find(name) == null
+        && !Each.any(namesakes, it -> role.mayUse(it.schema()))) {
+      throw Rights.denied("schema", namesakes.getFirst().schema().name());
+    }
+  }
+
+  /// 42704 if the name has a schema, and only other schemas have such a collation.
+  public void requireInItsSchema(Collation written) {
+    String schema = written.qualifier();
+    if (!schema.isEmpty()
+        && !CatalogNames.meansTemporary(schema)
+        && BuiltInCollations.find(written.name()) == null
+        && !BuiltInCollations.isByCodePoints(written.name())
+        && !Each.any(namesakes(written.name()), it -> it.schema().name().equals(schema))) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          "collation \"%s.%s\" for encoding \"UTF8\" does not exist"
+              .formatted(schema, written.name()));
+    }
+  }
+
+  /// 42704 when there is none.
+  public Collation resolve(String name) {
+    Collation found =
+        BuiltInCollations.isByCodePoints(name)
+            ? Collation.named(name)
+            : defined(name)
+                .map(it -> it.defined().collation())
+                .orElseGet(() -> BuiltInCollations.find(name));
+    if (found == null) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          "collation \"" + name + "\" for encoding \"UTF8\" does not exist");
+    }
+    return found;
+  }
+
+  /// The `pg_collation.oid` of a type's collation; `otherwise` when it has none of ICU's.
+  public long oid(SqlType type, long otherwise) {
+    return oid(type, 0, otherwise);
+  }
+
+  /// The same for a column of a relation in this schema.
+  public long oid(SqlType type, long schemaId, long otherwise) {
+    Collation collation = type.collation();
+    if (collation == null) {
+      return otherwise;
+    }
+    BuiltInCollations.Entry builtIn = BuiltInCollations.icu(collation.name());
+    return defined(collation.name(), schemaId)
+        .map(it -> it.defined().id())
+        .orElse(builtIn == null ? otherwise : builtIn.oid());
+  }
+
+  /// The type of a column, a field or a domain that is declared with COLLATE.
+  SqlType declared(SqlType type, String name) {
+    Collation collation = resolve(name);
+    if (collation.isByCodePoints() && type.collation() == null) {
+      return type;
+    }
+    requireCollatable(type);
+    SqlType collated = type.withCollation(collation).plain();
+    if (type.user() != null && !collated.equals(type)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a collation other than that of domain " + type.displayName() + " is not supported");
+    }
+    return collated;
+  }
+
+  public static void requireCollatable(SqlType type) {
+    if (!type.isCollatable()) {
+      boolean isString = (type.isArray() ? type.elementType() : type).kind().category() == 'S';
+      throw new SqlException(
+          isString ? SqlState.FEATURE_NOT_SUPPORTED : SqlState.DATATYPE_MISMATCH,
+          "collations are not supported by type " + type.displayName());
+    }
+  }
+}

@@ -1,0 +1,185 @@
+package io.massifdb.catalog.name;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.UserType;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Looks up the types that users defined.
+public final class CatalogTypes {
+  private CatalogTypes() {}
+
+  /// The type that a name of the parser's means; any other type is its own meaning. 42704 when
+  /// there is no such type, 42501 when the role may not use its schema.
+  public static SqlType resolve(SqlType type, SearchOrder order, Rights role) {
+    return resolve(type, order, schema -> order.requireUsage(schema, role));
+  }
+
+  /// @param usage is told each schema on which the author of the name needs USAGE
+  public static SqlType resolve(SqlType type, SearchOrder order, Consumer<SchemaDescriptor> usage) {
+    CatalogSnapshot catalog = order.catalog();
+    long databaseId = order.databaseId();
+    Collation stated = type.statedCollation();
+    if (stated != null && stated.isByCodePoints()) {
+      SqlType plain = resolve(type.withCollation(null), order, usage);
+      return new CatalogCollations(catalog, databaseId).declared(plain, stated.name());
+    }
+    SqlType element = type.element();
+    if (element != null && element.kind() == TypeKind.NAMED) {
+      return arrayOf(resolve(element, order, usage));
+    }
+    if (type.user() instanceof RowType row && !row.isNamed()) {
+      return SqlType.row(
+          RowType.of(
+              row.fields().stream()
+                  .map(
+                      field -> new RowType.Field(field.name(), resolve(field.type(), order, usage)))
+                  .toList()));
+    }
+    if (!(type.user() instanceof UserType.Name name)) {
+      return type;
+    }
+    order.qualifier(name.parts()).ifPresent(usage);
+    Optional<Relation> found = defined(name.parts(), order);
+    if (found.isPresent()) {
+      return definedBy(found.get());
+    }
+    CatalogExtensions extensions = new CatalogExtensions(catalog, databaseId);
+    SqlType added = added(name.parts(), extensions);
+    if (added != null) {
+      extensions.home(Extension.of(added)).ifPresent(usage);
+      return added;
+    }
+    Relation ofElements = ArrayTypeNames.element(name.parts(), order).orElse(null);
+    if (ofElements != null) {
+      return arrayOf(definedBy(ofElements));
+    }
+    throw new SqlException(
+        SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
+  }
+
+  /// The user's type or table that the name of a type means, unless a built-in type comes first.
+  public static Optional<Relation> defined(List<String> name, SearchOrder order) {
+    return order
+        .type(name)
+        .filter(own -> {
+          SqlType builtIn = added(name, new CatalogExtensions(order.catalog(), order.databaseId()));
+          return builtIn == null
+              || hasUpperCase(name.getLast())
+              || hides(own, builtIn, name, order);
+        });
+  }
+
+  /// Whether the name of this built-in type is looked up along the search path. The parser settles
+  /// the names of the others, which the first release had.
+  public static boolean isLookedUp(SqlType type) {
+    return type.kind().category() != 'V'
+        && (type.isArray() ? type.elementType() : type).kind().dataType() != null;
+  }
+
+  /// No built-in type has such a name.
+  public static boolean hasUpperCase(String name) {
+    return name.chars().anyMatch(Character::isUpperCase);
+  }
+
+  private static boolean hides(
+      Relation own, SqlType builtIn, List<String> name, SearchOrder order) {
+    if (!isLookedUp(builtIn)) {
+      return false;
+    }
+    Extension owner = Extension.of(builtIn);
+    return (owner == null && own instanceof TypeDescriptor)
+        ? order.precedes(
+            own.schemaId(),
+            SystemSchemas.PG_CATALOG,
+            order.schemasForAddedName(name, it -> it.id() == own.id()))
+        : order.hides(own.schemaId(), owner);
+  }
+
+  private static SqlType definedBy(Relation relation) {
+    return relation instanceof TypeDescriptor type
+        ? type.type()
+        : SqlType.row(rowType((TableDescriptor) relation));
+  }
+
+  /// The built-in type of a name that a user's type may have, too.
+  private static @Nullable SqlType added(List<String> parts, CatalogExtensions extensions) {
+    SqlType type = SqlType.fromName(parts.getLast());
+    String schema = parts.size() > 1 ? parts.get(parts.size() - 2) : null;
+    Extension owner = type == null ? null : Extension.of(type);
+    return (owner == null ? schema == null : extensions.provides(owner, schema)) ? type : null;
+  }
+
+  /// The type of a whole row of the table.
+  public static RowType rowType(TableDescriptor table) {
+    return RowType.ofTable(
+        Math.toIntExact(table.id()),
+        Quoting.identifier(table.name()),
+        table.visibleColumns().stream()
+            .map(column -> new RowType.Field(column.name(), column.type()))
+            .toList());
+  }
+
+  /// The user's type that has this oid, or whose arrays have it.
+  public static Optional<TypeDescriptor> descriptor(
+      long oid, CatalogSnapshot catalog, long databaseId) {
+    return Stream.concat(catalog.relation(oid).stream(), catalog.ownersOfPart(oid).stream())
+        .filter(it -> it instanceof TypeDescriptor && it.databaseId() == databaseId)
+        .map(TypeDescriptor.class::cast)
+        .findFirst();
+  }
+
+  /// The type of this oid, of an array of it too; null when no user defined it.
+  public static @Nullable SqlType byOid(int oid, CatalogSnapshot catalog, long databaseId) {
+    TypeDescriptor type = descriptor(oid, catalog, databaseId).orElse(null);
+    if (type != null) {
+      return type.id() == oid ? type.type() : SqlType.declaredArray(type.type());
+    }
+    TableDescriptor table = catalog.table(RowType.tableOf(oid)).orElse(null);
+    if (table == null || table.databaseId() != databaseId) {
+      return null;
+    }
+    SqlType row = SqlType.row(rowType(table));
+    return row.oid() == oid ? row : SqlType.declaredArray(row);
+  }
+
+  /// An array of arrays is one of more dimensions, whose elements are not those of the domain.
+  private static SqlType arrayOf(SqlType element) {
+    if (element.isArray()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "an array of domain " + element + " is not supported");
+    }
+    return SqlType.declaredArray(element);
+  }
+
+  /// The present definition of a user's type, or of an array of one. Other types, and dropped ones,
+  /// stay as they are.
+  public static SqlType current(SqlType type, Supplier<CatalogSnapshot> catalog) {
+    boolean ofElements = type.isArray() && type.domain() == null;
+    SqlType own = ofElements ? type.elementWithDomain() : type;
+    if (own.user() == null
+        || !(catalog.get().relation(own.catalogOid()).orElse(null) instanceof TypeDescriptor found)
+        || found.type().equals(own)) {
+      return type;
+    }
+    return ofElements ? SqlType.declaredArray(found.type()) : found.type();
+  }
+}

@@ -1,0 +1,87 @@
+package io.massifdb.expression.call;
+
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// The functions whose results differ under the collations "C" and "POSIX", where only ASCII has
+/// letters. Those collations order strings as the default one does, so no type in a plan has them.
+/// The binder calls a variant of the function instead.
+public final class AsciiFunctions {
+  private static final Pattern DEPENDENT =
+      Pattern.compile(
+          "lower|upper|initcap|substring|!?~~\\*|!?~\\*?|similar_to|regexp_.*|pg_collation_for");
+
+  private AsciiFunctions() {}
+
+  /// Returns the function itself if the collation makes no difference to it.
+  ///
+  /// @param collation a [BuiltInCollations#listedName]
+  public static Function under(String collation, Function function) {
+    if (collation.isEmpty() || !dependsOnLetters(function)) {
+      return function;
+    }
+    Collation stated = Collation.named(collation);
+    Function.Implementation variant =
+        switch (function.implementation()) {
+          case Function.Scalar code ->
+              (Function.Scalar) (a, site) -> code.call(a, with(stated, site));
+          case Function.SetReturning code ->
+              (Function.SetReturning) (a, site) -> code.call(a, with(stated, site));
+          case Function.Aggregate code -> code;
+        };
+    // Other nodes cannot look up a variant by its signature.
+    Set<Function.Flag> flags = EnumSet.of(Function.Flag.GATEWAY_ONLY, Function.Flag.ASCII_VARIANT);
+    flags.addAll(function.flags());
+    return new Function(
+        function.name() + " COLLATE " + collation,
+        function.arguments(),
+        function.optional(),
+        function.result(),
+        function.kind(),
+        function.variadic(),
+        flags,
+        variant,
+        function.origin());
+  }
+
+  /// Whether built-in functions of this name ask which characters are letters.
+  public static boolean dependsOnLetters(String name) {
+    return DEPENDENT.matcher(name).matches();
+  }
+
+  /// Whether this call is one of a variant.
+  public static boolean isAscii(Function.CallSite site) {
+    Collation stated =
+        site.arguments().isEmpty() ? null : site.arguments().getFirst().statedCollation();
+    return stated != null
+        && stated.isByCodePoints()
+        && !BuiltInCollations.listedName(stated.name()).isEmpty();
+  }
+
+  private static boolean dependsOnLetters(Function function) {
+    List<SqlType> arguments = function.arguments();
+    if (function.origin() instanceof Function.Origin.Routine) {
+      return true;
+    }
+    return function.origin() instanceof Function.Origin.BuiltIn
+        && dependsOnLetters(function.name())
+        && (arguments.getFirst().isCollatable() || arguments.getFirst().kind() == TypeKind.ANY)
+        && (arguments.size() == 1 || arguments.get(1).isCollatable());
+  }
+
+  private static Function.CallSite with(Collation collation, Function.CallSite site) {
+    return new Function.CallSite(
+        site.context(),
+        Each.map(site.arguments(), type -> Derivation.apply(collation, type)),
+        site.result(),
+        site.rows());
+  }
+}

@@ -1,0 +1,18 @@
+package io.massifdb.expression.call;
+
+import java.util.Iterator;
+
+/// The rows of a set-returning function that hold memory or a file until they are read to their end
+/// or closed.
+
+public interface ClosableRows extends AutoCloseable {
+  @Override
+  void close();
+
+  /// Closes the rows if they are of this kind.
+  static void release(Iterator<?> rows) {
+    if (rows instanceof ClosableRows held) {
+      held.close();
+    }
+  }
+}

@@ -1,0 +1,189 @@
+package io.massifdb.expression.call;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.admission.Work;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// All that an expression may see besides its input row: the statement's parameters, and the
+/// session. Every method has a default that suits the evaluation of a program at a range, where
+/// there is no session.
+public interface EvaluationContext {
+  /// No parameters, UTC, time 0, no catalogue.
+  EvaluationContext NONE = new EvaluationContext() {};
+
+  /// Value of a parameter, counted from 0.
+  default @Nullable Object parameter(int index) {
+    throw new SqlException(SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + (index + 1));
+  }
+
+  /// Value of a column of the current row of an enclosing query.
+  default @Nullable Object correlation(int id, int index) {
+    throw new AssertionError("no correlation " + id);
+  }
+
+  default Zone timeZone() {
+    return Zone.UTC;
+  }
+
+  default TextStyle textStyle() {
+    return TextStyle.DEFAULT;
+  }
+
+  /// `now()`: µs since 1970.
+  default long transactionMicros() {
+    return 0;
+  }
+
+  default long statementMicros() {
+    return transactionMicros();
+  }
+
+  /// `clock_timestamp()`.
+  default long clockMicros() {
+    return statementMicros();
+  }
+
+  /// `pg_backend_pid()`: the number by which clients cancel.
+  default int backendPid() {
+    throw gatewayOnly("pg_backend_pid");
+  }
+
+  /// `current_query()`: the text of the client's statement.
+  default String currentQuery() {
+    throw gatewayOnly("current_query");
+  }
+
+  /// How many triggers are running, one within the other.
+  default int triggerDepth() {
+    throw gatewayOnly("pg_trigger_depth");
+  }
+
+  /// Blocks for so long; ends early with 57014 when the statement is cancelled.
+  default void sleep(double seconds) {
+    throw gatewayOnly("pg_sleep");
+  }
+
+  /// `random()`. Unlike [#randomLong], of which UUIDs are made, it follows [#setSeed].
+  default double random() {
+    return (randomLong() >>> 11) * 0x1.0p-53;
+  }
+
+  default void setSeed(double seed) {
+    throw gatewayOnly("setseed");
+  }
+
+  /// 64 random bits.
+  default long randomLong() {
+    throw gatewayOnly("random");
+  }
+
+  /// A number that this query has not had before: it tells its rows apart.
+  default long rowNumber() {
+    throw gatewayOnly("massif_row_number");
+  }
+
+  default String currentUser() {
+    throw gatewayOnly("current_user");
+  }
+
+  default String sessionUser() {
+    return currentUser();
+  }
+
+  default String currentDatabase() {
+    throw gatewayOnly("current_database");
+  }
+
+  /// The schemas of the search path that exist.
+  default List<String> searchPath(boolean withImplicit) {
+    throw gatewayOnly("current_schemas");
+  }
+
+  default @Nullable String setting(String name) {
+    return null;
+  }
+
+  /// `set_config`; returns the new value.
+  default String changeSetting(String name, @Nullable String value, boolean local) {
+    throw gatewayOnly("set_config");
+  }
+
+  /// `massif_transaction_status`: committed, aborted or unknown; makes the outcome definite if it
+  /// can.
+  default String transactionStatus(String token) {
+    throw gatewayOnly("massif_transaction_status");
+  }
+
+  /// `massif_cluster_time()`: the present in the order of transactions.
+  default long clusterMicros() {
+    throw gatewayOnly("massif_cluster_time");
+  }
+
+  /// Unique in the cluster, and larger for a transaction that began later.
+  default long transactionId() {
+    throw gatewayOnly("txid_current");
+  }
+
+  /// An identifier by which other sessions can read what the running statement reads.
+  default String exportSnapshot() {
+    throw gatewayOnly("pg_export_snapshot");
+  }
+
+  default SequenceAccess sequences() {
+    throw gatewayOnly("nextval");
+  }
+
+  default AdvisoryLocks advisoryLocks() {
+    throw gatewayOnly("pg_advisory_lock");
+  }
+
+  default LargeObjects largeObjects() {
+    throw gatewayOnly("lo_open");
+  }
+
+  default CursorPositions cursors() {
+    throw gatewayOnly("WHERE CURRENT OF");
+  }
+
+  default Backends backends() {
+    throw gatewayOnly("pg_terminate_backend");
+  }
+
+  default Notifications notifications() {
+    throw gatewayOnly("pg_notify");
+  }
+
+  default RoutinePort routines() {
+    throw gatewayOnly("a routine");
+  }
+
+  default SlotAccess slots() {
+    throw gatewayOnly("a replication slot");
+  }
+
+  default CatalogFunctionPort catalog() {
+    throw gatewayOnly("catalog functions");
+  }
+
+  /// Text of `version()`.
+  default String version() {
+    return "PostgreSQL 15.20 (MassifDB 0.1)";
+  }
+
+  /// Called now and then by long evaluations; throws 57014 when the statement is cancelled.
+  default void checkCancelled() {
+    Work.checkpoint();
+  }
+
+  private static SqlException gatewayOnly(String what) {
+    return new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED, what + " is not available outside of a session");
+  }
+
+  /// Precedes all that has an effect, or another result each time. A sub-query that gets here is
+  /// neither tried ahead of its turn nor answered from an earlier result.
+  default void beforeVolatileCall() {}
+}

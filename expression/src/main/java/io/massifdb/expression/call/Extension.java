@@ -1,0 +1,83 @@
+package io.massifdb.expression.call;
+
+import io.massifdb.expression.type.SqlType;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// An extension of PostgreSQL's whose code is built in. CREATE EXTENSION makes its names known in a
+/// database.
+public enum Extension {
+  BTREE_GIN("1.3", "support for indexing common datatypes in GIN"),
+  BTREE_GIST("1.7", "support for indexing common datatypes in GiST"),
+  CITEXT("1.6", "data type for case-insensitive character strings"),
+  HSTORE("1.8", "data type for storing sets of (key, value) pairs"),
+  LTREE("1.2", "data type for hierarchical tree-like structures"),
+  MODDATETIME("1.0", "functions for tracking last modification time"),
+  PG_STAT_STATEMENTS(
+      "1.10", "track planning and execution statistics of all SQL statements executed"),
+  PG_TRGM("1.6", "text similarity measurement and index searching based on trigrams"),
+  PGCRYPTO("1.3", "cryptographic functions"),
+  PLPGSQL("1.0", "PL/pgSQL procedural language"),
+  UNACCENT("1.1", "text search dictionary that removes accents"),
+  UUID_OSSP("1.1", "generate universally unique identifiers (UUIDs)");
+
+  /// Functions that need no CREATE EXTENSION, since format version 5 had them without.
+  private static final Map<String, Extension> ALWAYS_KNOWN =
+      Map.of("digest", PGCRYPTO, "hmac", PGCRYPTO, "uuid_generate_v4", UUID_OSSP);
+
+  private final String version;
+  private final String comment;
+
+  Extension(String version, String comment) {
+    this.version = version;
+    this.comment = comment;
+  }
+
+  public String sqlName() {
+    return this == UUID_OSSP ? "uuid-ossp" : name().toLowerCase(Locale.ROOT);
+  }
+
+  public String version() {
+    return version;
+  }
+
+  public String comment() {
+    return comment;
+  }
+
+  /// Whether every database has it, in `pg_catalog`.
+  public boolean isPermanent() {
+    return this == PLPGSQL || this == PG_STAT_STATEMENTS;
+  }
+
+  /// Whether CREATE and DROP EXTENSION of it never fail for want of a right or a format version.
+  public boolean isAlwaysAccepted() {
+    return isPermanent() || ALWAYS_KNOWN.containsValue(this);
+  }
+
+  public static Set<String> alwaysKnownFunctions() {
+    return ALWAYS_KNOWN.keySet();
+  }
+
+  public static @Nullable Extension named(String name) {
+    return Stream.of(values()).filter(it -> it.sqlName().equals(name)).findFirst().orElse(null);
+  }
+
+  /// The owner of the type, or of its elements; null for PostgreSQL's own.
+  public static @Nullable Extension of(SqlType type) {
+    return switch ((type.isArray() ? type.elementType() : type).kind().catalogName()) {
+      case "citext" -> CITEXT;
+      case "hstore" -> HSTORE;
+      case "ltree", "lquery", "ltxtquery" -> LTREE;
+      default -> null;
+    };
+  }
+
+  /// The owner of the function or operator; null for PostgreSQL's own.
+  public static @Nullable Extension of(Function function) {
+    return function.origin() instanceof Function.Origin.OfExtension(Extension owner) ? owner : null;
+  }
+}

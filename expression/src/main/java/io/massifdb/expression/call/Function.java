@@ -1,0 +1,177 @@
+package io.massifdb.expression.call;
+
+import io.massifdb.expression.codec.ExpressionCodec;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.expression.vector.Accumulator;
+import io.massifdb.kvapi.FormatFeature;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// One entry of the [FunctionLibrary]: a function or operator with one list of argument types.
+/// Operators are functions whose name is their symbol.
+///
+/// @param arguments declared types, which may be polymorphic; for a variadic function the last one
+///   is the type of each further argument
+/// @param optional how many arguments at the end may be left out (they have defaults)
+/// @param result declared type, which may be polymorphic
+public record Function(
+    String name,
+    List<SqlType> arguments,
+    int optional,
+    SqlType result,
+    Kind kind,
+    boolean variadic,
+    Set<Flag> flags,
+    Implementation implementation,
+    Origin origin) {
+
+  /// Where a function comes from.
+  public sealed interface Origin {
+    Origin BUILT_IN = new BuiltIn();
+
+    record BuiltIn() implements Origin {}
+
+    record OfExtension(Extension extension) implements Origin {}
+
+    /// A routine that a user created, with its name in SQL.
+    record Routine(long id, String name) implements Origin {}
+  }
+
+  /// What a function is called for.
+  public enum Kind {
+    SCALAR,
+    AGGREGATE,
+    SET_RETURNING
+  }
+
+  /// Properties that the planner asks for.
+  public enum Flag {
+    /// NULL for any argument gives NULL, without a call.
+    STRICT,
+    /// Two calls with the same arguments may differ: never folded, never moved.
+    VOLATILE,
+    /// Constant within a statement (`now()`), or dependent on the session: not folded into plans.
+    STABLE,
+    /// Needs the catalogue, the session or a sequence: never part of a program at a range.
+    GATEWAY_ONLY,
+    /// One of [io.massifdb.expression.call.AsciiFunctions], which no codec can write.
+    ASCII_VARIANT,
+    /// Unknown to nodes that lack [FormatFeature#APPLICATION_TYPES].
+    NEEDS_APPLICATION_TYPES,
+    /// An aggregate that may be computed of parts of the rows and merged in their order: it gives
+    /// the same value then, in its last digit, and fails on the same rows.
+    MERGEABLE
+  }
+
+  public Function {
+    arguments = List.copyOf(arguments);
+    flags = Set.copyOf(flags);
+  }
+
+  /// A built-in function.
+  public Function(
+      String name,
+      List<SqlType> arguments,
+      int optional,
+      SqlType result,
+      Kind kind,
+      boolean variadic,
+      Set<Flag> flags,
+      Implementation implementation) {
+    this(name, arguments, optional, result, kind, variadic, flags, implementation, Origin.BUILT_IN);
+  }
+
+  /// What a call site knows besides the values.
+  ///
+  /// @param arguments actual types
+  /// @param rows the size of the batch for which the function is being called
+  public record CallSite(
+      EvaluationContext context, List<SqlType> arguments, SqlType result, int rows) {
+    public CallSite(EvaluationContext context, List<SqlType> arguments, SqlType result) {
+      this(context, arguments, result, 1);
+    }
+  }
+
+  /// The code of a function.
+  public sealed interface Implementation {}
+
+  /// A value from values. The arguments hold datums; null stands for NULL, and only for functions
+  /// that are not strict.
+  @FunctionalInterface
+  public non-sealed interface Scalar extends Implementation {
+    @Nullable Object call(@Nullable Object[] arguments, CallSite site);
+  }
+
+  /// Rows of one or more columns from values.
+  @FunctionalInterface
+  public non-sealed interface SetReturning extends Implementation {
+    /// Each element is one row's value: a datum, or a [RecordValue] when the function has several
+    /// result columns.
+    Iterator<? extends @Nullable Object> call(@Nullable Object[] arguments, CallSite site);
+  }
+
+  /// One value from many rows.
+  @FunctionalInterface
+  public non-sealed interface Aggregate extends Implementation {
+    Accumulator create(List<SqlType> arguments, SqlType result, EvaluationContext context);
+  }
+
+  /// The feature that a node needs to know the function.
+  public FormatFeature feature() {
+    return flags.contains(Flag.NEEDS_APPLICATION_TYPES)
+        ? FormatFeature.APPLICATION_TYPES
+        : FormatFeature.BASE;
+  }
+
+  public boolean isStrict() {
+    return flags.contains(Flag.STRICT);
+  }
+
+  public boolean isVolatile() {
+    return flags.contains(Flag.VOLATILE);
+  }
+
+  public boolean isStable() {
+    return flags.contains(Flag.STABLE);
+  }
+
+  public boolean isGatewayOnly() {
+    return flags.contains(Flag.GATEWAY_ONLY);
+  }
+
+  public boolean isMergeable() {
+    return flags.contains(Flag.MERGEABLE);
+  }
+
+  public boolean isOperator() {
+    char first = name.charAt(0);
+    return !Character.isLetter(first) && first != '_';
+  }
+
+  /// `name(type, type)`: unique in the library, and the form that [ExpressionCodec] writes.
+  public String signature() {
+    StringBuilder text = new StringBuilder(name).append('(');
+    for (int i = 0; i < arguments.size(); i++) {
+      text.append(i == 0 ? "" : ",").append(arguments.get(i).displayName());
+    }
+    return text.append(')').toString();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Function function && signature().equals(function.signature());
+  }
+
+  @Override
+  public int hashCode() {
+    return name.hashCode() * 31 + arguments.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return signature();
+  }
+}

@@ -1,5 +1,0 @@
-/// The type `citext`: text that keeps its spelling and compares as its lower case.
-@NullMarked
-package io.massifdb.expression.citext;
-
-import org.jspecify.annotations.NullMarked;

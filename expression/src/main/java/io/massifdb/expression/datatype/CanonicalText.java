@@ -1,0 +1,77 @@
+package io.massifdb.expression.datatype;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.datetime.DateStyle;
+import io.massifdb.expression.datetime.IntervalStyle;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.zone.Zone;
+import java.util.concurrent.TimeUnit;
+
+/// The one text of a value that every session reads alike.
+public final class CanonicalText {
+  /// Differs from [EvaluationContext#NONE] in all that the reading of a value depends on.
+  private static final EvaluationContext ELSEWHERE =
+      new EvaluationContext() {
+        @Override
+        public Zone timeZone() {
+          return Zone.ofOffset(3600);
+        }
+
+        @Override
+        public TextStyle textStyle() {
+          return new TextStyle(
+              new DateStyle(DateStyle.Form.ISO, DateStyle.Order.DMY),
+              IntervalStyle.SQL_STANDARD,
+              false,
+              1);
+        }
+
+        @Override
+        public long transactionMicros() {
+          return TimeUnit.DAYS.toMicros(1000);
+        }
+      };
+
+  private CanonicalText() {}
+
+  /// Of the value that the session reads from a text.
+  public static String of(String text, SqlType type, EvaluationContext session) {
+    Object value = TextParser.parse(text, type, session);
+    // The oids of built-in objects may change between releases; their names do not.
+    return namesObjects(type) ? text : TextFormat.format(value, type, EvaluationContext.NONE);
+  }
+
+  /// For a text whose session is unknown: what sessions read differently stays as it is.
+  public static String withoutSession(String text, SqlType type) {
+    try {
+      String value = of(text, type, EvaluationContext.NONE);
+      return value.equals(of(text, type, ELSEWHERE)) ? value : text;
+    } catch (SqlException _) {
+      return text;
+    }
+  }
+
+  /// The value as the session writes it.
+  public static String shown(String text, SqlType type, EvaluationContext session) {
+    try {
+      return namesObjects(type)
+          ? text
+          : TextFormat.format(TextParser.parse(text, type, session), type, session);
+    } catch (SqlException _) {
+      // An earlier release may have stored an invalid constant, which must not stop a dump.
+      return text;
+    }
+  }
+
+  private static boolean namesObjects(SqlType type) {
+    RowType row = type.row();
+    return type.isArray()
+        ? namesObjects(type.elementType())
+        : row != null
+            ? row.types().stream().anyMatch(CanonicalText::namesObjects)
+            : type.kind().isRegistered();
+  }
+}

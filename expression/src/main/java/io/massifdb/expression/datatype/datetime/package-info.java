@@ -1,0 +1,5 @@
+/// The types of dates, times and intervals.
+@NullMarked
+package io.massifdb.expression.datatype.datetime;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,135 @@
+package io.massifdb.expression.datatype.network;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.bytes.ByteWriter;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.NetworkAddresses;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Texts of `inet`, `cidr` and `macaddr` to their bytes.
+public final class NetworkParser {
+  private static final Pattern OCTETS = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9}){0,3}");
+  private static final Pattern WORD = Pattern.compile("[0-9a-fA-F]{1,4}");
+  private static final Pattern BITS = Pattern.compile("[0-9]{1,3}");
+  private static final List<Pattern> HARDWARE =
+      List.of(
+          Pattern.compile("[0-9a-fA-F]{12}"),
+          Pattern.compile("([0-9a-fA-F]{1,2}:){5}[0-9a-fA-F]{1,2}"),
+          Pattern.compile("([0-9a-fA-F]{1,2}-){5}[0-9a-fA-F]{1,2}"),
+          Pattern.compile("[0-9a-fA-F]{6}[:-][0-9a-fA-F]{6}"),
+          Pattern.compile("[0-9a-fA-F]{4}([.-])[0-9a-fA-F]{4}\\1[0-9a-fA-F]{4}"));
+
+  private NetworkParser() {}
+
+  /// Throws 22P02.
+  ///
+  /// @param type `inet`, or `cidr` where hosts are refused and octets may be left out
+  public static byte[] parse(String text, SqlType type) {
+    int slash = text.indexOf('/');
+    String host = slash < 0 ? text : text.substring(0, slash);
+    boolean network = type.kind() == TypeKind.CIDR;
+    byte @Nullable [] given = host.contains(":") ? version6(host) : octets(host);
+    if (given == null || (slash >= 0 && !BITS.matcher(text.substring(slash + 1)).matches())) {
+      throw TextParser.invalid(type, text);
+    }
+    int size = host.contains(":") ? 16 : 4;
+    int bits =
+        slash >= 0
+            ? Integer.parseInt(text.substring(slash + 1))
+            : network && size == 4 ? classBits(given) : 8 * size;
+    // A host is written whole, a network as far as it reaches.
+    if (bits > 8 * size || (!network && bits / 8 > given.length)) {
+      throw TextParser.invalid(type, text);
+    }
+    byte[] address = Arrays.copyOf(given, size);
+    if (network && !Arrays.equals(address, NetworkAddresses.masked(address, bits))) {
+      throw new SqlException(
+          SqlState.INVALID_TEXT_REPRESENTATION,
+          "invalid cidr value: \"" + text + "\"",
+          "Value has bits set to right of mask.",
+          null);
+    }
+    return NetworkAddresses.of(address, bits);
+  }
+
+  /// The length of a network that does not tell it: that of its class, or of what was written.
+  private static int classBits(byte[] given) {
+    int first = given[0] & 0xff;
+    int ofClass = first >= 240 ? 32 : first >= 224 ? 8 : first >= 192 ? 24 : first >= 128 ? 16 : 8;
+    int bits = Math.max(ofClass, 8 * given.length);
+    return bits == 8 && first == 224 ? 4 : bits;
+  }
+
+  private static byte @Nullable [] octets(String text) {
+    if (!OCTETS.matcher(text).matches()) {
+      return null;
+    }
+    String[] parts = text.split("\\.", -1);
+    byte[] bytes = new byte[parts.length];
+    for (int i = 0; i < parts.length; i++) {
+      int octet = Integer.parseInt(parts[i]);
+      if (octet > 255) {
+        return null;
+      }
+      bytes[i] = (byte) octet;
+    }
+    return bytes;
+  }
+
+  private static byte @Nullable [] version6(String text) {
+    int gap = text.indexOf("::");
+    if (gap < 0) {
+      byte[] all = words(text);
+      return all != null && all.length == 16 ? all : null;
+    }
+    byte[] head = words(text.substring(0, gap));
+    byte[] tail = words(text.substring(gap + 2));
+    if (head == null || tail == null || head.length + tail.length > 14) {
+      return null;
+    }
+    byte[] address = Arrays.copyOf(head, 16);
+    System.arraycopy(tail, 0, address, 16 - tail.length, tail.length);
+    return address;
+  }
+
+  /// Words between colons, the last perhaps an address of version 4.
+  private static byte @Nullable [] words(String text) {
+    ByteWriter out = new ByteWriter(16);
+    String[] words = text.isEmpty() ? new String[0] : text.split(":", -1);
+    for (int i = 0; i < words.length; i++) {
+      byte[] last = i == words.length - 1 && words[i].contains(".") ? octets(words[i]) : null;
+      if (last != null && last.length == 4) {
+        out.writeBytes(last);
+      } else if (WORD.matcher(words[i]).matches()) {
+        out.writeShort(Integer.parseInt(words[i], 16));
+      } else {
+        return null;
+      }
+    }
+    return out.toBytes();
+  }
+
+  /// The 6 bytes of a `macaddr`. Throws 22P02.
+  public static byte[] parseHardware(String text, SqlType type) {
+    String trimmed = text.trim();
+    if (HARDWARE.stream().noneMatch(form -> form.matcher(trimmed).matches())) {
+      throw TextParser.invalid(type, text);
+    }
+    byte[] address = new byte[6];
+    String[] parts = trimmed.split("[:-]", -1);
+    if (parts.length == 6) {
+      for (int i = 0; i < 6; i++) {
+        address[i] = (byte) Integer.parseInt(parts[i], 16);
+      }
+      return address;
+    }
+    return HexFormat.of().parseHex(trimmed.replaceAll("[.:-]", ""));
+  }
+}

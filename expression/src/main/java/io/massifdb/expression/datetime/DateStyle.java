@@ -1,0 +1,105 @@
+package io.massifdb.expression.datetime;
+
+import io.massifdb.expression.datatype.TextFormat;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// The setting of this name: how dates are written, and what comes first in `1/2/03`.
+public record DateStyle(Form form, Order order) {
+  public static final DateStyle DEFAULT = new DateStyle(Form.ISO, Order.MDY);
+
+  /// Of the second of January: `2003-01-02`, `01/02/2003`, `01-02-2003`, `02.01.2003`.
+  public enum Form {
+    ISO("ISO"),
+    SQL("SQL"),
+    POSTGRES("Postgres"),
+    GERMAN("German");
+
+    private final String shown;
+
+    Form(String shown) {
+      this.shown = shown;
+    }
+  }
+
+  /// Of day, month and year.
+  public enum Order {
+    MDY,
+    DMY,
+    YMD
+  }
+
+  /// This style with what the words of a SET say; null when one of them is unknown.
+  public @Nullable DateStyle with(String words) {
+    Form newForm = form;
+    Order newOrder = null;
+    Order implied = order;
+    for (String word : words.toUpperCase(Locale.ROOT).split(",", -1)) {
+      switch (word.strip()) {
+        case "ISO", "SQL", "POSTGRES" -> newForm = Form.valueOf(word.strip());
+        case "POSTGRESQL" -> newForm = Form.POSTGRES;
+        case "GERMAN" -> {
+          newForm = Form.GERMAN;
+          implied = Order.DMY;
+        }
+        case "MDY", "US", "NONEURO", "NONEUROPEAN" -> newOrder = Order.MDY;
+        case "DMY", "EURO", "EUROPEAN" -> newOrder = Order.DMY;
+        case "YMD" -> newOrder = Order.YMD;
+        case "" -> {}
+        default -> {
+          return null;
+        }
+      }
+    }
+    return new DateStyle(newForm, newOrder == null ? implied : newOrder);
+  }
+
+  /// As SHOW has it.
+  @Override
+  public String toString() {
+    return form.shown + ", " + order;
+  }
+
+  /// Without the era.
+  public String date(LocalDate date) {
+    String day = TextFormat.padded(date.getDayOfMonth(), 2);
+    String month = TextFormat.padded(date.getMonthValue(), 2);
+    return switch (form) {
+      case ISO -> year(date) + "-" + month + "-" + day;
+      case SQL -> inOrder(day, month, "/") + "/" + year(date);
+      case POSTGRES -> inOrder(day, month, "-") + "-" + year(date);
+      case GERMAN -> day + "." + month + "." + year(date);
+    };
+  }
+
+  /// Without zone and era.
+  public String timestamp(LocalDateTime local) {
+    LocalDate date = local.toLocalDate();
+    String time = TextFormat.formatTime(local.toLocalTime().toNanoOfDay() / 1000);
+    if (form != Form.POSTGRES) {
+      return date(date) + " " + time;
+    }
+    String day = TextFormat.padded(date.getDayOfMonth(), 2);
+    return String.join(
+        " ",
+        shortName(date.getDayOfWeek()),
+        inOrder(day, shortName(date.getMonth()), " "),
+        time,
+        year(date));
+  }
+
+  private String inOrder(String day, String month, String between) {
+    return order == Order.DMY ? day + between + month : month + between + day;
+  }
+
+  private static String year(LocalDate date) {
+    return TextFormat.padded(date.getYear() <= 0 ? 1 - date.getYear() : date.getYear(), 4);
+  }
+
+  private static String shortName(Enum<?> dayOrMonth) {
+    String name = dayOrMonth.name();
+    return name.charAt(0) + name.substring(1, 3).toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,5 +1,0 @@
-/// The extension `hstore`: sets of keys with values, and indexes of them.
-@NullMarked
-package io.massifdb.expression.hstore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package io.massifdb.expression.json;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A path of SQL/JSON: what it selects from a document. [JsonPathParser] reads it, [JsonPathSteps]
+/// follows it.
+///
+/// @param strict structural errors are errors; else (lax) arrays are unwrapped where an object is
+///   wanted, values taken for arrays of one, and what is not there is not found
+public record JsonPath(boolean strict, Node root) {
+  /// Part of a path: gives a sequence of items for an item, or a truth value.
+  public sealed interface Node {}
+
+  /// `$`, or `@` in a filter.
+  public record Item(boolean current) implements Node {}
+
+  /// `$name`, from the variables that the function was given.
+  record Variable(String name) implements Node {}
+
+  public record Literal(Object value) implements Node {}
+
+  /// `last` in a subscript.
+  record Last() implements Node {}
+
+  /// `.key`; null for `.*`.
+  public record Member(Node of, @Nullable String key) implements Node {}
+
+  /// `.**{from to until}`: the item and all that is in it, by depth. `{last}` alone means the
+  /// scalars.
+  record Descendants(Node of, int from, int until) implements Node {
+    static final int LAST = Integer.MAX_VALUE;
+  }
+
+  /// `[0, 2 to last]`; an empty list for `[*]`.
+  public record Elements(Node of, List<Range> ranges) implements Node {}
+
+  record Range(Node from, @Nullable Node to) {}
+
+  /// `? (condition)`.
+  public record Filter(Node of, Node condition) implements Node {}
+
+  /// `.size()` and the like.
+  record Method(Node of, String name) implements Node {}
+
+  record Arithmetic(char symbol, Node left, Node right) implements Node {}
+
+  /// A plus or a minus before a value.
+  record Signed(char symbol, Node operand) implements Node {}
+
+  // ---- truth values
+
+  public record Comparison(String symbol, Node left, Node right) implements Node {}
+
+  public record Both(Node left, Node right) implements Node {}
+
+  public record Either(Node left, Node right) implements Node {}
+
+  record Not(Node operand) implements Node {}
+
+  record IsUnknown(Node operand) implements Node {}
+
+  public record Exists(Node operand) implements Node {}
+
+  record LikeRegex(Node operand, String pattern, String flags) implements Node {
+    /// XQuery's flags as the options of the regexp functions.
+    String options() {
+      if (!flags.matches("[ismxq]*")) {
+        throw new SqlException(SqlState.SYNTAX_ERROR, "invalid input syntax for type jsonpath")
+            .withDetail("Unrecognized flag character in LIKE_REGEX predicate.");
+      }
+      if (flags.contains("x") && !flags.contains("q")) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "XQuery \"x\" flag (expanded regular expressions) is not implemented");
+      }
+      return (flags.contains("s") ? "" : "p") + flags.replaceAll("[sx]", "").replace('m', 'w');
+    }
+  }
+
+  record StartsWith(Node operand, Node prefix) implements Node {}
+
+  static boolean isCondition(Node node) {
+    return switch (node) {
+      case Comparison _,
+          Both _,
+          Either _,
+          Not _,
+          IsUnknown _,
+          Exists _,
+          LikeRegex _,
+          StartsWith _ ->
+          true;
+      case Item _,
+          Variable _,
+          Literal _,
+          Last _,
+          Member _,
+          Descendants _,
+          Elements _,
+          Filter _,
+          Method _,
+          Arithmetic _,
+          Signed _ ->
+          false;
+    };
+  }
+}

@@ -1,0 +1,510 @@
+package io.massifdb.expression.json;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Comparisons;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.function.json.JsonFunctions;
+import io.massifdb.expression.json.JsonPath.Node;
+import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.regex.RegexSearch;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Numeric;
+import io.massifdb.expression.value.NumericArithmetic;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Follows a path through one document.
+public final class JsonPathSteps {
+  private static final SqlState MEMBER_NOT_FOUND = new SqlState("2203A");
+  private static final SqlState ARRAY_NOT_FOUND = new SqlState("22039");
+  private static final SqlState NUMBER_NOT_FOUND = new SqlState("2203B");
+  private static final SqlState OBJECT_NOT_FOUND = new SqlState("2203C");
+  private static final SqlState INVALID_SUBSCRIPT = new SqlState("22033");
+  private static final SqlState SINGLETON_REQUIRED = new SqlState("22038");
+  private static final SqlState NON_NUMERIC = new SqlState("22036");
+
+  /// Takes the items of a step.
+  private interface Sink {
+    /// Returns whether the search goes on.
+    boolean take(Object item);
+  }
+
+  private final Object document;
+  private final Map<?, ?> variables;
+  private final boolean lax;
+  private final EvaluationContext context;
+  private final LongLoop loop = new LongLoop();
+  private long objects;
+  private boolean lenient;
+
+  public JsonPathSteps(
+      JsonPath path, Object document, Map<?, ?> variables, EvaluationContext context) {
+    this.context = context;
+    this.document = document;
+    this.variables = variables;
+    this.lax = !path.strict();
+    this.lenient = lax;
+  }
+
+  /// Passes on the items that the path selects, one by one, so the consumer keeps those that came
+  /// before an error. A condition gives one item: its truth value, or JSON's null.
+  public void forEach(Node node, Consumer<Object> consumer) {
+    visit(
+        node,
+        document,
+        null,
+        item -> {
+          consumer.accept(item);
+          return true;
+        });
+  }
+
+  public boolean exists(Node node) {
+    return exists(node, document, null);
+  }
+
+  /// A lax path ends at its first item. A strict one must also be free of errors behind it.
+  private boolean exists(Node node, Object current, @Nullable Integer last) {
+    return lax ? !visit(node, current, last, _ -> false) : !items(node, current, last).isEmpty();
+  }
+
+  private List<Object> items(Node node, Object current, @Nullable Integer last) {
+    List<Object> found = new ArrayList<>();
+    visit(node, current, last, found::add);
+    return found;
+  }
+
+  /// Takes each item through all further steps before it looks for the next, as PostgreSQL does.
+  ///
+  /// @param current what `@` means
+  /// @param last what `last` means in the subscript that is computed, null outside of one
+  /// @return false if the sink has ended the search
+  private boolean visit(Node node, Object current, @Nullable Integer last, Sink sink) {
+    loop.turn();
+    return switch (node) {
+      case JsonPath.Item(boolean inner) -> sink.take(inner ? current : document);
+      case JsonPath.Variable(String name) -> sink.take(variable(name));
+      case JsonPath.Literal(Object value) -> sink.take(value);
+      case JsonPath.Last _ -> sink.take(Numeric.of(Objects.requireNonNull(last).longValue()));
+      case JsonPath.Member(Node of, String key) ->
+          visit(of, current, last, unwrapping(item -> members(item, key, sink)));
+      case JsonPath.Descendants levels ->
+          visit(levels.of(), current, last, item -> descend(item, 0, levels, lenient(sink)));
+      case JsonPath.Elements(Node of, List<JsonPath.Range> ranges) ->
+          visit(of, current, last, item -> elements(item, ranges, current, sink));
+      case JsonPath.Filter(Node of, Node condition) ->
+          visit(
+              of,
+              current,
+              last,
+              unwrapping(
+                  item -> !Boolean.TRUE.equals(truth(condition, item, last)) || sink.take(item)));
+      case JsonPath.Method(Node of, String name) -> visit(of, current, last, applying(name, sink));
+      case JsonPath.Arithmetic(char symbol, Node left, Node right) ->
+          sink.take(
+              calculated(
+                  symbol,
+                  number(items(left, current, last), symbol),
+                  number(items(right, current, last), symbol)));
+      case JsonPath.Signed(char sign, Node operand) ->
+          each(unwrapped(items(operand, current, last)), item -> sink.take(signed(sign, item)));
+      case JsonPath.Comparison _,
+          JsonPath.Both _,
+          JsonPath.Either _,
+          JsonPath.Not _,
+          JsonPath.IsUnknown _,
+          JsonPath.Exists _,
+          JsonPath.LikeRegex _,
+          JsonPath.StartsWith _ -> {
+        Boolean truth = truth(node, current, last);
+        yield sink.take(truth == null ? JsonText.parse("null") : truth);
+      }
+    };
+  }
+
+  private boolean each(Collection<?> items, Sink sink) {
+    for (Object item : items) {
+      loop.turn();
+      if (!sink.take(Objects.requireNonNull(item))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// In a lax path the sink gets the elements of an array in its place.
+  private Sink unwrapping(Sink sink) {
+    return item -> (lax && item instanceof List<?> list) ? each(list, sink) : sink.take(item);
+  }
+
+  /// Behind `.**` even a strict path passes over items of another structure.
+  private Sink lenient(Sink sink) {
+    return item -> {
+      boolean before = lenient;
+      lenient = true;
+      try {
+        return sink.take(item);
+      } finally {
+        lenient = before;
+      }
+    };
+  }
+
+  /// Fails, or passes over an item whose structure does not fit the step.
+  private boolean mismatch(SqlState state, String message) {
+    if (!lenient) {
+      throw new SqlException(state, message);
+    }
+    return true;
+  }
+
+  private Object variable(String name) {
+    Object value = variables.get(name);
+    if (value == null) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "could not find jsonpath variable \"" + name + "\"");
+    }
+    return value;
+  }
+
+  private List<Object> unwrapped(List<Object> items) {
+    List<Object> all = new ArrayList<>();
+    each(items, unwrapping(all::add));
+    return all;
+  }
+
+  private boolean descend(Object item, int depth, JsonPath.Descendants levels, Sink sink) {
+    Collection<?> parts =
+        item instanceof Map<?, ?> object
+            ? object.values()
+            : item instanceof List<?> list ? list : null;
+    boolean selected =
+        depth >= levels.from()
+            || (levels.from() == JsonPath.Descendants.LAST && parts == null && depth > 0);
+    if (selected && !sink.take(item)) {
+      return false;
+    }
+    return parts == null
+        || depth >= levels.until()
+        || each(parts, part -> descend(part, depth + 1, levels, sink));
+  }
+
+  private boolean members(Object item, @Nullable String key, Sink sink) {
+    if (!(item instanceof Map<?, ?> object)) {
+      return key == null
+          ? mismatch(
+              OBJECT_NOT_FOUND,
+              "jsonpath wildcard member accessor can only be applied to an object")
+          : mismatch(MEMBER_NOT_FOUND, "jsonpath member accessor can only be applied to an object");
+    }
+    if (key == null) {
+      return each(object.values(), sink);
+    }
+    Object value = object.get(key);
+    return value != null
+        ? sink.take(value)
+        : lenient || mismatch(MEMBER_NOT_FOUND, "JSON object does not contain key \"" + key + "\"");
+  }
+
+  private boolean elements(Object item, List<JsonPath.Range> ranges, Object current, Sink sink) {
+    if (!lax && !(item instanceof List<?>)) {
+      return mismatch(
+          ARRAY_NOT_FOUND,
+          ranges.isEmpty()
+              ? "jsonpath wildcard array accessor can only be applied to an array"
+              : "jsonpath array accessor can only be applied to an array");
+    }
+    List<?> list = item instanceof List<?> array ? array : List.of(item);
+    if (ranges.isEmpty()) {
+      return each(list, sink);
+    }
+    for (JsonPath.Range range : ranges) {
+      int from = subscript(range.from(), current, list.size() - 1);
+      Node until = range.to();
+      int to = until == null ? from : subscript(until, current, list.size() - 1);
+      if (!lenient && (from < 0 || from > to || to >= list.size())) {
+        throw new SqlException(INVALID_SUBSCRIPT, "jsonpath array subscript is out of bounds");
+      }
+      int first = Math.max(from, 0);
+      int end = Math.min(to, list.size() - 1) + 1;
+      if (first < end && !each(list.subList(first, end), sink)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private int subscript(Node node, Object current, int last) {
+    List<Object> items = items(node, current, last);
+    if (items.size() != 1 || !(items.getFirst() instanceof Numeric number)) {
+      throw new SqlException(
+          INVALID_SUBSCRIPT, "jsonpath array subscript is not a single numeric value");
+    }
+    BigInteger whole = number.value().toBigInteger();
+    if (whole.bitLength() >= Integer.SIZE) {
+      throw new SqlException(INVALID_SUBSCRIPT, "jsonpath array subscript is out of integer range");
+    }
+    return whole.intValue();
+  }
+
+  // ---- numbers
+
+  private Numeric number(List<Object> items, char symbol) {
+    List<Object> values = unwrapped(items);
+    if (values.size() != 1 || !(values.getFirst() instanceof Numeric number)) {
+      throw new SqlException(
+          SINGLETON_REQUIRED,
+          "operand of jsonpath operator " + symbol + " is not a single numeric value");
+    }
+    return number;
+  }
+
+  private static Numeric calculated(char symbol, Numeric left, Numeric right) {
+    return switch (symbol) {
+      case '+' -> NumericArithmetic.add(left, right);
+      case '-' -> NumericArithmetic.subtract(left, right);
+      case '*' -> NumericArithmetic.multiply(left, right);
+      case '/' -> NumericArithmetic.divide(left, right);
+      default -> NumericArithmetic.remainder(left, right);
+    };
+  }
+
+  private static Numeric signed(char sign, Object item) {
+    if (!(item instanceof Numeric number)) {
+      throw new SqlException(
+          NUMBER_NOT_FOUND,
+          "operand of unary jsonpath operator " + sign + " is not a numeric value");
+    }
+    return sign == '-' ? NumericArithmetic.negate(number) : number;
+  }
+
+  private Sink applying(String method, Sink sink) {
+    return switch (method) {
+      case "type" -> item -> sink.take(JsonFunctions.typeName(item));
+      case "size" -> item -> size(item, sink);
+      case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
+      default -> unwrapping(item -> sink.take(numericMethod(item, method)));
+    };
+  }
+
+  private boolean size(Object item, Sink sink) {
+    if (item instanceof List<?> list) {
+      return sink.take(Numeric.of((long) list.size()));
+    }
+    return lax
+        ? sink.take(Numeric.of(1L))
+        : mismatch(ARRAY_NOT_FOUND, "jsonpath item method .size() can only be applied to an array");
+  }
+
+  /// The pairs of one object have the same id.
+  private List<Object> pairs(Object item) {
+    if (!(item instanceof Map<?, ?> object)) {
+      throw new SqlException(
+          OBJECT_NOT_FOUND, "jsonpath item method .keyvalue() can only be applied to an object");
+    }
+    Numeric id = Numeric.of(objects++);
+    List<Object> pairs = new ArrayList<>();
+    object.forEach((key, value) -> {
+      Map<String, Object> pair = JsonText.newObject();
+      pair.putAll(
+          Map.of(
+              "id",
+              id,
+              "key",
+              Objects.requireNonNull(key),
+              "value",
+              Objects.requireNonNull(value)));
+      pairs.add(pair);
+    });
+    return pairs;
+  }
+
+  private static Numeric asDouble(Object item) {
+    String text = item instanceof String string ? string : numeric(item, "double").toString();
+    try {
+      double value = (Double) TextParser.parse(text, SqlType.FLOAT8, EvaluationContext.NONE);
+      if (Double.isFinite(value)) {
+        return item instanceof Numeric number ? number : Numeric.of(value, 15);
+      }
+    } catch (SqlException e) {
+      // Bad input ends as infinity does, but a cancellation must get through.
+      if (!e.state().code().startsWith("22")) {
+        throw e;
+      }
+    }
+    throw new SqlException(
+        NON_NUMERIC, "argument of jsonpath item method .double() is not a double precision number");
+  }
+
+  private static Numeric numericMethod(Object item, String name) {
+    return switch (name) {
+      case "double" -> asDouble(item);
+      case "abs" -> Numeric.of(numeric(item, name).value().abs());
+      case "floor" -> rounded(numeric(item, name), RoundingMode.FLOOR);
+      case "ceiling" -> rounded(numeric(item, name), RoundingMode.CEILING);
+      default -> throw new AssertionError("no method " + name);
+    };
+  }
+
+  private static Numeric rounded(Numeric number, RoundingMode mode) {
+    BigDecimal value = number.value().setScale(0, mode);
+    return Numeric.of(value);
+  }
+
+  private static Numeric numeric(Object item, String method) {
+    if (item instanceof Numeric number) {
+      return number;
+    }
+    throw new SqlException(
+        NON_NUMERIC,
+        "jsonpath item method ." + method + "() can only be applied to a numeric value");
+  }
+
+  // ---- truth
+
+  private @Nullable Boolean truth(Node node, Object current, @Nullable Integer last) {
+    return switch (node) {
+      case JsonPath.Both(Node left, Node right) -> {
+        Boolean a = truth(left, current, last);
+        Boolean b = Boolean.FALSE.equals(a) ? Boolean.FALSE : truth(right, current, last);
+        yield Boolean.FALSE.equals(b) ? Boolean.FALSE : a == null ? null : b;
+      }
+      case JsonPath.Either(Node left, Node right) -> {
+        Boolean a = truth(left, current, last);
+        Boolean b = Boolean.TRUE.equals(a) ? Boolean.TRUE : truth(right, current, last);
+        yield Boolean.TRUE.equals(b) ? Boolean.TRUE : a == null ? null : b;
+      }
+      case JsonPath.Not(Node operand) -> {
+        Boolean value = truth(operand, current, last);
+        yield value == null ? null : (Boolean) !value;
+      }
+      case JsonPath.IsUnknown(Node operand) -> truth(operand, current, last) == null;
+      case JsonPath.Exists(Node operand) -> silently(() -> exists(operand, current, last));
+      case JsonPath.Comparison comparison -> compared(comparison, current, last);
+      case JsonPath.LikeRegex like ->
+          anyMatch(
+              like.operand(),
+              current,
+              last,
+              item ->
+                  item instanceof String text
+                      ? (Boolean)
+                          new RegexSearch(text, like.pattern(), like.options(), context).exists()
+                      : null);
+      case JsonPath.StartsWith(Node operand, Node prefix) -> {
+        List<Object> prefixes = items(prefix, current, last);
+        yield anyMatch(
+            operand,
+            current,
+            last,
+            item ->
+                (item instanceof String text && prefixes.getFirst() instanceof String start)
+                    ? (Boolean) text.startsWith(start)
+                    : null);
+      }
+      case JsonPath.Item _,
+          JsonPath.Variable _,
+          JsonPath.Literal _,
+          JsonPath.Last _,
+          JsonPath.Member _,
+          JsonPath.Descendants _,
+          JsonPath.Elements _,
+          JsonPath.Filter _,
+          JsonPath.Method _,
+          JsonPath.Arithmetic _,
+          JsonPath.Signed _ ->
+          throw new AssertionError("no condition");
+    };
+  }
+
+  /// Returns null after an error that the document causes, which makes a condition unknown.
+  public static <T> @Nullable T silently(Supplier<T> search) {
+    try {
+      return search.get();
+    } catch (SqlException e) {
+      if (!e.state().code().startsWith("22")) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  private interface Test {
+    @Nullable Boolean of(Object item);
+  }
+
+  private @Nullable Boolean anyMatch(
+      Node operand, Object current, @Nullable Integer last, Test test) {
+    List<Object> items = silently(() -> items(operand, current, last));
+    return items == null ? null : any(unwrapped(items), test);
+  }
+
+  /// Lax: a match decides; strict: an item that cannot be tested does.
+  private @Nullable Boolean any(List<Object> items, Test test) {
+    boolean found = false;
+    boolean unknown = false;
+    for (Object item : items) {
+      Boolean result = test.of(item);
+      found |= Boolean.TRUE.equals(result);
+      unknown |= result == null;
+    }
+    return (unknown && !(lax && found)) ? null : (Boolean) found;
+  }
+
+  private @Nullable Boolean compared(
+      JsonPath.Comparison comparison, Object current, @Nullable Integer last) {
+    List<Object> rights = silently(() -> items(comparison.right(), current, last));
+    if (rights == null) {
+      return null;
+    }
+    List<Object> all = unwrapped(rights);
+    return anyMatch(
+        comparison.left(),
+        current,
+        last,
+        left -> any(all, right -> compared(comparison.symbol(), left, right)));
+  }
+
+  private static @Nullable Boolean compared(String symbol, Object left, Object right) {
+    boolean leftNull = left instanceof JsonText.Null;
+    boolean rightNull = right instanceof JsonText.Null;
+    if (leftNull || rightNull) {
+      boolean same = leftNull && rightNull;
+      return switch (symbol) {
+        case "==", "<=", ">=" -> same;
+        case "!=" -> !same;
+        default -> false;
+      };
+    }
+    Integer order =
+        switch (left) {
+          case Numeric number when right instanceof Numeric other -> number.compareTo(other);
+          case String text when right instanceof String other ->
+              Comparisons.compareText(text, other);
+          case Boolean truth when right instanceof Boolean other -> truth.compareTo(other);
+          default -> null;
+        };
+    if (order == null) {
+      return null;
+    }
+    return switch (symbol) {
+      case "==" -> order == 0;
+      case "!=" -> order != 0;
+      case "<" -> order < 0;
+      case "<=" -> order <= 0;
+      case ">" -> order > 0;
+      default -> order >= 0;
+    };
+  }
+}

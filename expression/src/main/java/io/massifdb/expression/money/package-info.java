@@ -1,5 +1,0 @@
-/// The type `money`: amounts in cents, read and written as in the locale C.
-@NullMarked
-package io.massifdb.expression.money;
-
-import org.jspecify.annotations.NullMarked;

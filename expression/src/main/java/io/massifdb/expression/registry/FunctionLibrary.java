@@ -1,0 +1,236 @@
+package io.massifdb.expression.registry;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.aggregate.AggregateFunctions;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.bit.BitFunctions;
+import io.massifdb.expression.datatype.citext.CitextFunctions;
+import io.massifdb.expression.datatype.composite.RecordFunctions;
+import io.massifdb.expression.datatype.geometry.ShapeFunctions;
+import io.massifdb.expression.datatype.hstore.HstoreFunctions;
+import io.massifdb.expression.datatype.ltree.LtreeFunctions;
+import io.massifdb.expression.datatype.money.MoneyFunctions;
+import io.massifdb.expression.datatype.network.Macaddr8Type;
+import io.massifdb.expression.datatype.network.NetworkFunctions;
+import io.massifdb.expression.datatype.range.RangeFunctions;
+import io.massifdb.expression.datatype.search.SearchFunctions;
+import io.massifdb.expression.datatype.xml.XmlType;
+import io.massifdb.expression.function.CollationFunctions;
+import io.massifdb.expression.function.ComparisonFunctions;
+import io.massifdb.expression.function.EnumFunctions;
+import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.function.RetiredFunctions;
+import io.massifdb.expression.function.SetFunctions;
+import io.massifdb.expression.function.array.ArrayFunctions;
+import io.massifdb.expression.function.crypto.CryptoFunctions;
+import io.massifdb.expression.function.crypto.UuidFunctions;
+import io.massifdb.expression.function.datetime.DateTimeFunctions;
+import io.massifdb.expression.function.datetime.OverlapsFunctions;
+import io.massifdb.expression.function.datetime.ZonedTimeFunctions;
+import io.massifdb.expression.function.format.FormattingFunctions;
+import io.massifdb.expression.function.hash.PartitionHash;
+import io.massifdb.expression.function.hash.PostgresHash;
+import io.massifdb.expression.function.hash.Shards;
+import io.massifdb.expression.function.json.JsonFunctions;
+import io.massifdb.expression.function.json.JsonPathFunctions;
+import io.massifdb.expression.function.json.JsonSetFunctions;
+import io.massifdb.expression.function.math.ArithmeticFunctions;
+import io.massifdb.expression.function.math.MathFunctions;
+import io.massifdb.expression.function.string.BinaryFunctions;
+import io.massifdb.expression.function.string.PatternFunctions;
+import io.massifdb.expression.function.string.StringFunctions;
+import io.massifdb.expression.function.system.AdvisoryFunctions;
+import io.massifdb.expression.function.system.CatalogFunctionSignatures;
+import io.massifdb.expression.function.system.CatalogSetSignatures;
+import io.massifdb.expression.function.system.LargeObjectFunctions;
+import io.massifdb.expression.function.system.MonitoringFunctions;
+import io.massifdb.expression.function.system.NotificationFunctions;
+import io.massifdb.expression.function.system.SessionFunctions;
+import io.massifdb.expression.function.system.TypeMeasures;
+import io.massifdb.expression.function.trigram.TrigramFunctions;
+import io.massifdb.expression.search.Unaccent;
+import io.massifdb.expression.tree.RoutineFunctions;
+import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// All functions, operators and aggregates. [FunctionResolver] chooses among them by PostgreSQL's
+/// rules.
+public final class FunctionLibrary {
+  private static final List<Function> ALL = all();
+  private static final Map<String, List<Function>> BY_NAME = byName();
+  private static final Map<String, Function> BY_SIGNATURE = bySignature();
+
+  private FunctionLibrary() {}
+
+  private static List<Function> all() {
+    FunctionRegistry registry = new FunctionRegistry();
+    ComparisonFunctions.register(registry);
+    ArithmeticFunctions.register(registry);
+    MathFunctions.register(registry);
+    StringFunctions.register(registry);
+    PatternFunctions.register(registry);
+    BinaryFunctions.register(registry);
+    DateTimeFunctions.register(registry);
+    ZonedTimeFunctions.register(registry);
+    NetworkFunctions.register(registry);
+    FormattingFunctions.register(registry);
+    ArrayFunctions.register(registry);
+    JsonFunctions.register(registry);
+    JsonSetFunctions.register(registry);
+    JsonPathFunctions.register(registry);
+    RecordFunctions.register(registry);
+    OverlapsFunctions.register(registry);
+    PostgresHash.register(registry);
+    Shards.register(registry);
+    RetiredFunctions.register(registry);
+    SessionFunctions.register(registry);
+    AdvisoryFunctions.register(registry);
+    LargeObjectFunctions.register(registry);
+    NotificationFunctions.register(registry);
+    CatalogFunctionSignatures.register(registry);
+    CatalogSetSignatures.register(registry);
+    MonitoringFunctions.register(registry);
+    TypeMeasures.register(registry);
+    SetFunctions.register(registry);
+    EnumFunctions.register(registry);
+    AggregateFunctions.register(registry);
+    registry.flagFollowing(Function.Flag.NEEDS_APPLICATION_TYPES);
+    PartitionHash.register(registry);
+    ComparisonFunctions.registerDataTypes(registry);
+    BitFunctions.register(registry);
+    RangeFunctions.register(registry);
+    MoneyFunctions.register(registry);
+    CollationFunctions.register(registry);
+    Macaddr8Type.register(registry);
+    XmlType.register(registry);
+    ShapeFunctions.register(registry);
+    registry.extension(Extension.CITEXT, CitextFunctions::register);
+    SearchFunctions.register(registry);
+    registry.extension(Extension.PG_TRGM, TrigramFunctions::register);
+    registry.extension(Extension.UNACCENT, Unaccent::register);
+    registry.extension(Extension.HSTORE, HstoreFunctions::register);
+    registry.extension(Extension.LTREE, LtreeFunctions::register);
+    registry.extension(Extension.PGCRYPTO, CryptoFunctions::register);
+    registry.extension(Extension.UUID_OSSP, UuidFunctions::register);
+    List<Function> functions = new ArrayList<>(registry.build());
+    functions.addAll(DerivedFunctions.of(functions));
+    return List.copyOf(functions);
+  }
+
+  private static Map<String, List<Function>> byName() {
+    Map<String, List<Function>> names = new LinkedHashMap<>();
+    for (Function function : ALL) {
+      names.computeIfAbsent(function.name(), _ -> new ArrayList<>()).add(function);
+    }
+    return names;
+  }
+
+  private static Map<String, Function> bySignature() {
+    Map<String, Function> signatures = new LinkedHashMap<>();
+    for (Function function : ALL) {
+      Function before = signatures.put(function.signature(), function);
+      if (before != null) {
+        throw new AssertionError("two entries " + function.signature());
+      }
+    }
+    return signatures;
+  }
+
+  /// The name of the function that gives a set as an array.
+  public static String asArray(String setReturning) {
+    return setReturning + DerivedFunctions.ROWS;
+  }
+
+  /// The name of the function that takes the arguments behind VARIADIC as an array.
+  public static String overArray(String variadic) {
+    return variadic + DerivedFunctions.VARIADIC;
+  }
+
+  /// Whether SQL reaches the function by its syntax only, and no catalog lists it.
+  public static boolean isInternal(Function function) {
+    return DerivedFunctions.isOne(function.name());
+  }
+
+  /// Every entry, in the order of registration.
+  public static List<Function> functions() {
+    return ALL;
+  }
+
+  /// The entries of a name; empty when there are none.
+  public static List<Function> functions(String name) {
+    return BY_NAME.getOrDefault(name.equals("!=") ? "<>" : name, List.of());
+  }
+
+  /// Whether a function of that name may give another value at each call.
+  public static boolean isVolatile(String name) {
+    return functions(name).stream().anyMatch(Function::isVolatile);
+  }
+
+  /// Chooses the entry for a call. Null when none fits; an ambiguous call throws 42725.
+  public static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
+    return Derivation.isNeeded(arguments)
+        ? Derivation.resolve(name, arguments)
+        : Resolutions.of(name, arguments);
+  }
+
+  /// As [#resolve], but throws PostgreSQL's 42883 when none fits.
+  public static ResolvedFunction resolveOrThrow(String name, List<SqlType> arguments) {
+    ResolvedFunction resolved = resolve(name, arguments);
+    if (resolved == null) {
+      throw undefined(name, arguments);
+    }
+    return resolved;
+  }
+
+  /// The 42883 of a call that no entry fits.
+  public static SqlException undefined(String name, List<SqlType> arguments) {
+    List<String> types = arguments.stream().map(FunctionLibrary::argumentName).toList();
+    char first = name.charAt(0);
+    if (Character.isLetter(first) || first == '_') {
+      return new SqlException(
+          SqlState.UNDEFINED_FUNCTION,
+          "function " + name + "(" + String.join(", ", types) + ") does not exist",
+          null,
+          "No function matches the given name and argument types. You might need to add explicit"
+              + " type casts.");
+    }
+    String call =
+        types.size() == 1
+            ? name + " " + types.get(0)
+            : types.get(0) + " " + name + " " + types.get(1);
+    return new SqlException(
+        SqlState.UNDEFINED_FUNCTION,
+        "operator does not exist: " + call,
+        null,
+        types.size() == 1
+            ? "No operator matches the given name and argument type. You might need to add an"
+                + " explicit type cast."
+            : "No operator matches the given name and argument types. You might need to add"
+                + " explicit type casts.");
+  }
+
+  private static String argumentName(SqlType type) {
+    return type.kind() == TypeKind.CHAR ? "character" : type.displayName();
+  }
+
+  /// The entry with this [Function#signature].
+  public static Function bySignature(String signature) {
+    Function function = BY_SIGNATURE.get(signature);
+    if (function == null) {
+      function = RoutineFunctions.bySignature(signature);
+    }
+    if (function == null) {
+      throw new SqlException(
+          SqlState.UNDEFINED_FUNCTION, "function " + signature + " does not exist on this node");
+    }
+    return function;
+  }
+}

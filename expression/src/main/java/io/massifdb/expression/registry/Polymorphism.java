@@ -1,0 +1,143 @@
+package io.massifdb.expression.registry;
+
+import io.massifdb.expression.datatype.CommonType;
+import io.massifdb.expression.datatype.range.RangeType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the polymorphic types of a signature stand for in one call: `anyelement` and `anyarray`
+/// share one element type exactly, `anycompatible` and `anycompatiblearray` the common type of the
+/// arguments.
+///
+/// @param ranges the range type behind `anyrange` and `anymultirange`
+/// @param compatibleRanges the same for `anycompatiblerange` and `anycompatiblemultirange`
+public record Polymorphism(
+    @Nullable SqlType element,
+    @Nullable SqlType compatible,
+    @Nullable SqlType ranges,
+    @Nullable SqlType compatibleRanges) {
+  private static final Polymorphism NONE = new Polymorphism(null, null, null, null);
+
+  /// Null when the actual types contradict each other.
+  public static @Nullable Polymorphism of(List<SqlType> declared, List<SqlType> actual) {
+    if (declared.stream().noneMatch(type -> type.kind().isPolymorphic())) {
+      return NONE;
+    }
+    SqlType element = null;
+    SqlType ranges = null;
+    SqlType compatibleRanges = null;
+    List<SqlType> compatible = new ArrayList<>();
+    for (int i = 0; i < actual.size(); i++) {
+      SqlType from = actual.get(i);
+      TypeKind kind = declared.get(i).kind();
+      if (from.kind() == TypeKind.UNKNOWN || !kind.isPolymorphic() || kind == TypeKind.ANY) {
+        continue;
+      }
+      boolean isArray = kind == TypeKind.ANYARRAY || kind == TypeKind.ANYCOMPATIBLEARRAY;
+      if ((isArray && from.kind().category() != 'A')
+          || (kind == TypeKind.ANYNONARRAY && from.isArray())
+          || (kind == TypeKind.ANYENUM && from.kind() != TypeKind.ENUM)) {
+        return null;
+      }
+      SqlType part = (isArray ? from.elementType() : from).withoutModifiers();
+      if (isRange(kind)) {
+        RangeType given = RangeType.of(from);
+        if (given == null || given.isMultirange() != isMultirange(kind)) {
+          return null;
+        }
+        SqlType pair = RangeType.ofPair(from, false);
+        boolean exact = kind == TypeKind.ANYRANGE || kind == TypeKind.ANYMULTIRANGE;
+        SqlType before = exact ? ranges : compatibleRanges;
+        if (before != null && !before.sameKind(pair)) {
+          return null;
+        }
+        ranges = exact ? pair : ranges;
+        compatibleRanges = exact ? compatibleRanges : pair;
+        part = given.subtype().withCollation(null);
+      }
+      if (kind == TypeKind.ANYCOMPATIBLERANGE
+          || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE
+          || kind == TypeKind.ANYCOMPATIBLE
+          || kind == TypeKind.ANYCOMPATIBLEARRAY) {
+        compatible.add(part);
+      } else if (element == null) {
+        element = part;
+      } else if (!element.sameKind(part)) {
+        return null;
+      }
+    }
+    // The subtype alone does not say which range type is meant.
+    if (ranges == null
+        && compatibleRanges == null
+        && declared.stream().anyMatch(it -> isRange(it.kind()))) {
+      return null;
+    }
+    boolean unknownEnum =
+        element == null && declared.stream().anyMatch(it -> it.kind() == TypeKind.ANYENUM);
+    SqlType common = compatible.isEmpty() ? null : CommonType.of(compatible);
+    boolean widened =
+        compatibleRanges != null
+            && common != null
+            && !common.sameKind(RangeType.required(compatibleRanges).subtype().withCollation(null));
+    return unknownEnum || widened || (common == null && !compatible.isEmpty())
+        ? null
+        : new Polymorphism(element, common, ranges, compatibleRanges);
+  }
+
+  private static boolean isRange(TypeKind kind) {
+    return kind == TypeKind.ANYRANGE || kind == TypeKind.ANYCOMPATIBLERANGE || isMultirange(kind);
+  }
+
+  private static boolean isMultirange(TypeKind kind) {
+    return kind == TypeKind.ANYMULTIRANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE;
+  }
+
+  /// The declared type itself, to which nothing converts, when no range type is known.
+  private static SqlType rangeOf(@Nullable SqlType range, SqlType declared) {
+    return range == null ? declared : RangeType.ofPair(range, isMultirange(declared.kind()));
+  }
+
+  /// The type that an actual argument must have; literals alone count as text.
+  SqlType argument(SqlType declared, SqlType actual) {
+    return switch (declared.kind()) {
+      case ANY -> actual.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : actual;
+      case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
+      case ANYARRAY -> arrayOf(element, actual);
+      case ANYRANGE, ANYMULTIRANGE -> rangeOf(ranges, declared);
+      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatibleRanges, declared);
+      case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
+      case ANYCOMPATIBLEARRAY -> arrayOf(compatible, actual);
+      default -> declared;
+    };
+  }
+
+  private static SqlType arrayOf(@Nullable SqlType element, SqlType actual) {
+    if (actual.kind() == TypeKind.INT2VECTOR || actual.kind() == TypeKind.OIDVECTOR) {
+      return actual;
+    }
+    return SqlType.array(element == null ? SqlType.TEXT : element);
+  }
+
+  /// Null when the result cannot be known.
+  public @Nullable SqlType result(SqlType declared) {
+    return switch (declared.kind()) {
+      case ANYELEMENT, ANYNONARRAY, ANYENUM -> element == null ? SqlType.TEXT : element;
+      case ANYCOMPATIBLE -> compatible == null ? SqlType.TEXT : compatible;
+      case ANYARRAY ->
+          element != null && element.isArray()
+              ? element
+              : SqlType.array(element == null ? SqlType.TEXT : element);
+      case ANYRANGE, ANYMULTIRANGE -> rangeOf(ranges, declared);
+      case ANYCOMPATIBLERANGE, ANYCOMPATIBLEMULTIRANGE -> rangeOf(compatibleRanges, declared);
+      case ARRAY ->
+          isRange(declared.elementType().kind())
+              ? SqlType.array(rangeOf(ranges, declared.elementType()))
+              : declared;
+      case ANYCOMPATIBLEARRAY -> SqlType.array(compatible == null ? SqlType.TEXT : compatible);
+      default -> declared;
+    };
+  }
+}

@@ -1,0 +1,74 @@
+package io.massifdb.expression.registry;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.UserCasts;
+import io.massifdb.expression.type.SqlType;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Remembers what [FunctionResolver] chose: `=` has dozens of candidates, and each call in a
+/// statement is resolved by the binder and by the planner. Thread-safe.
+
+final class Resolutions {
+  /// Lengths of strings and of lists of arguments make ever new calls.
+  private static final int SIZE_MAX = 4_096;
+
+  private static final int ARGUMENTS_MAX = 4;
+  private static final Map<Call, ResolvedFunction> KNOWN = new ConcurrentHashMap<>();
+
+  private record Call(String name, List<SqlType> arguments) {}
+
+  private Resolutions() {}
+
+  static @Nullable ResolvedFunction of(String name, List<SqlType> arguments) {
+    if (!isAlwaysTheSame(arguments)) {
+      return resolve(name, arguments);
+    }
+    if (KNOWN.size() > SIZE_MAX) {
+      KNOWN.clear();
+    }
+    Call call = new Call(name, List.copyOf(arguments));
+    ResolvedFunction resolved = KNOWN.get(call);
+    if (resolved == null) {
+      resolved = resolve(name, arguments);
+      if (resolved != null) {
+        KNOWN.put(call, resolved);
+      }
+    }
+    return resolved;
+  }
+
+  /// An extension's functions compete only for arguments of its types, and else come second, so
+  /// that a call means the same whichever extensions a database has.
+  private static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
+    List<Function> all = FunctionLibrary.functions(name);
+    if (Each.any(arguments, it -> Extension.of(it) != null)) {
+      return FunctionResolver.resolve(all, arguments);
+    }
+    List<Function> core = all.stream().filter(it -> Extension.of(it) == null).toList();
+    try {
+      ResolvedFunction resolved = FunctionResolver.resolve(core, arguments);
+      return resolved != null || core.size() == all.size()
+          ? resolved
+          : FunctionResolver.resolve(all, arguments);
+    } catch (SqlException _) {
+      // Ambiguous, as `'a' % 'b'` is without pg_trgm.
+      return FunctionResolver.resolve(all, arguments);
+    }
+  }
+
+  /// The types and casts of users differ from one database, and one moment, to the next.
+  private static boolean isAlwaysTheSame(List<SqlType> arguments) {
+    for (SqlType type : arguments) {
+      if (type.user() != null || type.isArray()) {
+        return false;
+      }
+    }
+    return arguments.size() <= ARGUMENTS_MAX && !UserCasts.areInForce();
+  }
+}

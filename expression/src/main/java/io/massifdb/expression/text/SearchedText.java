@@ -1,0 +1,57 @@
+package io.massifdb.expression.text;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+
+/// A text that counts how often it is looked at. A matcher that backtracks can take for ever, and
+/// there is no other way into it.
+public final class SearchedText implements CharSequence {
+  private static final int LOOKS_BETWEEN_CHECKS = 1 << 16;
+
+  /// Some seconds: a search that takes longer is unlikely to end.
+  private static final long LOOKS_MAX = 1L << 30;
+
+  private static final int SHORT_LENGTH = 256;
+
+  private final String text;
+  private final EvaluationContext context;
+  private long looks;
+
+  public SearchedText(String text, EvaluationContext context) {
+    this.text = text;
+    this.context = context;
+  }
+
+  /// Returns the text to give to a matcher, so that a search through a long one can be cancelled.
+  public static CharSequence of(String text) {
+    return text.length() < SHORT_LENGTH ? text : new SearchedText(text, EvaluationContext.NONE);
+  }
+
+  @Override
+  public char charAt(int index) {
+    if (++looks % LOOKS_BETWEEN_CHECKS == 0) {
+      context.checkCancelled();
+      if (looks >= LOOKS_MAX) {
+        throw new SqlException(
+            SqlState.INVALID_REGULAR_EXPRESSION, "regular expression is too complex");
+      }
+    }
+    return text.charAt(index);
+  }
+
+  @Override
+  public int length() {
+    return text.length();
+  }
+
+  @Override
+  public CharSequence subSequence(int start, int end) {
+    return text.substring(start, end);
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

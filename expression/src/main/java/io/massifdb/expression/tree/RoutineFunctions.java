@@ -1,0 +1,145 @@
+package io.massifdb.expression.tree;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.Function;
+import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.call.RoutinePort;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.DerivedFunctions;
+import io.massifdb.expression.registry.FunctionResolver;
+import io.massifdb.expression.registry.Polymorphism;
+import io.massifdb.expression.registry.ResolvedFunction;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// A user's routine as the [Function] of a call. Its name is `name?id`, so that no rule takes it
+/// for a built-in one, and its code asks the session's [RoutinePort].
+public final class RoutineFunctions {
+  /// How a stored expression names a routine.
+  private static final Pattern STORED_NAME = Pattern.compile("(?s)(.+)\\?([0-9]{1,18})");
+
+  private RoutineFunctions() {}
+
+  public static Function of(
+      long id, String name, Function.Kind kind, SqlType result, Set<Flag> given) {
+    Set<Flag> flags = new HashSet<>(given);
+    flags.add(Flag.GATEWAY_ONLY);
+    Function.Implementation code =
+        switch (kind) {
+          case SCALAR ->
+              (Function.Scalar) (values, site) -> port(site, flags).call(id, values, site);
+          case SET_RETURNING ->
+              (Function.SetReturning) (values, site) -> port(site, flags).rows(id, values, site);
+          case AGGREGATE ->
+              (Function.Aggregate)
+                  (types, type, context) ->
+                      context
+                          .routines()
+                          .accumulator(id, new Function.CallSite(context, types, type));
+        };
+    return new Function(
+        name + "?" + id,
+        List.of(),
+        0,
+        result,
+        kind,
+        false,
+        flags,
+        code,
+        new Function.Origin.Routine(id, name));
+  }
+
+  private static RoutinePort port(Function.CallSite site, Set<Flag> flags) {
+    if (flags.contains(Flag.VOLATILE)) {
+      site.context().beforeVolatileCall();
+    }
+    return site.context().routines();
+  }
+
+  /// 0 for a built-in function.
+  public static long idOf(Function function) {
+    return function.origin() instanceof Function.Origin.Routine routine ? routine.id() : 0;
+  }
+
+  /// The name that SQL has for any function.
+  public static String shownName(Function function) {
+    return function.origin() instanceof Function.Origin.Routine routine
+        ? routine.name()
+        : function.name();
+  }
+
+  /// The function of a stored call, as a domain's condition has it; null for a built-in one.
+  public static @Nullable Function bySignature(String signature) {
+    Matcher name = STORED_NAME.matcher(signature.substring(0, signature.lastIndexOf('(')));
+    return name.matches() ? scalar(Long.parseLong(name.group(2)), name.group(1)) : null;
+  }
+
+  /// The function of a stored call after the ids of routines have changed.
+  public static Function renumbered(Function function, LongUnaryOperator ids) {
+    long id = idOf(function);
+    return id == 0 ? function : scalar(ids.applyAsLong(id), shownName(function));
+  }
+
+  private static Function scalar(long id, String name) {
+    return of(id, name, Function.Kind.SCALAR, SqlType.UNKNOWN, Set.of(Flag.STABLE));
+  }
+
+  /// The function that gives the set of a routine as an array.
+  public static Function asArray(Function set) {
+    return DerivedFunctions.asArray(set, (Function.SetReturning) set.implementation());
+  }
+
+  /// Whether a conversion to the type calls a routine, in the condition of a domain.
+  public static boolean areCalledBy(SqlType type) {
+    if (type.user() == null) {
+      return false;
+    }
+    DomainType domain = type.domain();
+    RowType row = type.row();
+    return domain != null
+        ? areCalledBy(domain.base()) || Each.any(domain.checks(), it -> areCalledBy(it.condition()))
+        : row != null
+            ? Each.any(row.types(), RoutineFunctions::areCalledBy)
+            : type.isArray() && areCalledBy(type.elementWithDomain());
+  }
+
+  public static boolean areCalledBy(Expression expression) {
+    return (expression instanceof Expression.Call call && idOf(call.function()) != 0)
+        || Each.any(expression.children(), RoutineFunctions::areCalledBy);
+  }
+
+  /// Chooses among candidates as among the entries of the library. Null when none fits.
+  public static @Nullable ResolvedFunction choose(List<Function> candidates, List<SqlType> actual) {
+    return FunctionResolver.resolve(candidates, actual);
+  }
+
+  /// What a type of a routine's signature is in a call with these types for its inputs.
+  public static SqlType instantiated(SqlType type, List<SqlType> declared, List<SqlType> actual) {
+    if (type.user() instanceof RowType row && !row.isNamed()) {
+      return SqlType.row(
+          RowType.of(
+              Each.map(
+                  row.fields(),
+                  it -> new RowType.Field(it.name(), instantiated(it.type(), declared, actual)))));
+    }
+    if (!type.kind().isPolymorphic()) {
+      return type;
+    }
+    Polymorphism polymorphism = Polymorphism.of(declared, actual);
+    SqlType result = polymorphism == null ? null : polymorphism.result(type);
+    if (result == null) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH, "could not determine polymorphic type " + type.displayName());
+    }
+    return result;
+  }
+}

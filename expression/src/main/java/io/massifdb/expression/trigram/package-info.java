@@ -1,5 +1,0 @@
-/// The extension `pg_trgm`: the similarity of texts by their trigrams, and indexes of them.
-@NullMarked
-package io.massifdb.expression.trigram;
-
-import org.jspecify.annotations.NullMarked;

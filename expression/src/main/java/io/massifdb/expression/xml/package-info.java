@@ -1,5 +1,0 @@
-/// The type `xml`: texts that are checked to be well-formed, and stored as they are.
-@NullMarked
-package io.massifdb.expression.xml;
-
-import org.jspecify.annotations.NullMarked;
