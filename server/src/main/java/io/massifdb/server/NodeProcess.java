@@ -265,7 +265,8 @@ public final class NodeProcess implements AutoCloseable {
 
       member.start();
       member.repairs().start();
-      scheduler.spawn("store-repair", scheduler.vital(() -> repair.watch(member, this::fail)));
+      scheduler.spawn(
+          "store-repair", scheduler.vital(() -> repair.watch(member.repairs(), this::fail)));
       membership.serve(member, undo -> drainOnRequest(member, undo));
       member.awaitReady();
       member.awaitSettings();

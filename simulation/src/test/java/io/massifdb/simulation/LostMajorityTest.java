@@ -20,6 +20,7 @@ import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.recovery.RangePlan;
 import io.massifdb.rangestore.recovery.StoppedStore;
+import io.massifdb.server.recovery.CatalogRecovery;
 import io.massifdb.server.recovery.LossReport;
 import io.massifdb.server.recovery.RecoveryPlan;
 import io.massifdb.server.recovery.Survey;
@@ -72,12 +73,12 @@ class LostMajorityTest {
       }
       List<Survey> surveys = survivors.stream().map(this::survey).toList();
       if (surveys.stream().allMatch(survey -> survey.catalog().isEmpty())) {
-        assertThatThrownBy(() -> new RecoveryPlan(surveys))
+        assertThatThrownBy(() -> CatalogRecovery.plan(surveys))
             .hasMessageContaining("restore a backup");
         return;
       }
       RecoveryPlan plan =
-          new RecoveryPlan(SurveyFile.decode(SurveyFile.encode(surveys)).orElseThrow());
+          CatalogRecovery.plan(SurveyFile.decode(SurveyFile.encode(surveys)).orElseThrow());
       if (plan.ranges().changesSomething()) {
         assertThat(LossReport.of(plan)).contains("Surviving nodes: " + plan.survivors());
         survivors.forEach(machine -> rewrite(machine, plan));
@@ -150,7 +151,7 @@ class LostMajorityTest {
         machine,
         copy,
         store ->
-            Survey.of(
+            CatalogRecovery.survey(
                 machine.identity(), known, StoreFormat.CURRENT, world.clock().wallMillis(), store));
   }
 

@@ -1,5 +1,6 @@
 package io.massifdb.server.command;
 
+import io.massifdb.server.recovery.CatalogRecovery;
 import io.massifdb.server.recovery.LossReport;
 import io.massifdb.server.recovery.RecoveryPlan;
 import io.massifdb.server.recovery.Survey;
@@ -67,13 +68,13 @@ public final class RecoverCommand implements Callable<Integer> {
     List<Survey> surveys = new ArrayList<>();
     for (StoppedNode node : nodes) {
       if (Files.exists(node.planFile())) {
-        return new RecoveryPlan(read(node.planFile()));
+        return CatalogRecovery.plan(read(node.planFile()));
       }
     }
     for (StoppedNode node : nodes) {
       surveys.add(node.survey());
     }
-    return new RecoveryPlan(surveys);
+    return CatalogRecovery.plan(surveys);
   }
 
   /** Writes what a plan needs to know of one survivor. */
@@ -121,7 +122,7 @@ public final class RecoverCommand implements Callable<Integer> {
     for (Path each : collected) {
       surveys.addAll(read(each));
     }
-    RecoveryPlan plan = new RecoveryPlan(surveys);
+    RecoveryPlan plan = CatalogRecovery.plan(surveys);
     if (show(plan)) {
       Files.write(file, plan.file(), StandardOpenOption.CREATE_NEW);
       out().println("wrote " + file);
@@ -144,7 +145,7 @@ public final class RecoverCommand implements Callable<Integer> {
           Path data,
       @Option(names = "--yes", description = YES) boolean yes)
       throws IOException {
-    RecoveryPlan plan = new RecoveryPlan(read(file));
+    RecoveryPlan plan = CatalogRecovery.plan(read(file));
     try (StoppedNode node = new StoppedNode(data)) {
       return carryOut(plan, List.of(node), yes);
     }

@@ -16,6 +16,7 @@ import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.log.LogSettings;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.recovery.StoppedStore;
+import io.massifdb.server.recovery.CatalogRecovery;
 import io.massifdb.server.recovery.RecoveryPlan;
 import io.massifdb.server.recovery.Survey;
 import io.massifdb.server.recovery.SystemRangeRepair;
@@ -85,8 +86,8 @@ final class StoppedNode implements AutoCloseable {
     int format = new StoreFormat(disk, data.toString()).check();
     KnownCluster known = new KnownClusterFile(disk).read();
     try {
-      return onCopy(
-          (store, _) -> Survey.of(identity(), known, format, System.currentTimeMillis(), store));
+      return onCopy((store, _) ->
+          CatalogRecovery.survey(identity(), known, format, System.currentTimeMillis(), store));
     } finally {
       Folders.delete(copy);
     }

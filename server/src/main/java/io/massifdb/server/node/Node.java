@@ -65,6 +65,7 @@ import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.PlacementMetrics;
+import io.massifdb.server.repair.IdleHolds;
 import io.massifdb.server.repair.RepairParts;
 import io.massifdb.server.repair.Repairs;
 import io.massifdb.sqlengine.backend.ClusterBackends;
@@ -405,15 +406,19 @@ public final class Node implements ClusterService, AutoCloseable {
     this.repairs =
         new Repairs(
             new RepairParts(
-                seams,
+                seams.clock(),
+                seams.random(),
+                seams.scheduler(),
+                transport,
+                seams.disk(),
                 store,
                 sender,
                 clusterSettings,
                 addresses,
                 condition,
                 status::gather,
-                dropped,
-                holds));
+                health,
+                () -> IdleHolds.revoke(holds, status::gather, dropped.hurry())));
     metrics.source(repairs);
     metrics.source(diskWatch);
     metrics.source(slotUpkeep);

@@ -1,5 +1,6 @@
 package io.massifdb.server.recovery;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 /** A plan in words: what is done, what may have been lost, and what to run afterwards. */
 public final class LossReport {
   private final RecoveryPlan plan;
+  private final CatalogSnapshot catalog;
   private final KeyNames names;
   private final List<RangePlan.Part> doubtful;
   private final StringBuilder text = new StringBuilder();
@@ -45,7 +47,8 @@ public final class LossReport {
 
   private LossReport(RecoveryPlan plan) {
     this.plan = plan;
-    this.names = new KeyNames(Rights.of(plan.catalog(), "", true), EvaluationContext.NONE);
+    this.catalog = CatalogRecovery.catalog(plan);
+    this.names = new KeyNames(Rights.of(catalog, "", true), EvaluationContext.NONE);
     this.doubtful = plan.ranges().parts().stream().filter(part -> !part.complete()).toList();
   }
 
@@ -126,7 +129,7 @@ public final class LossReport {
       contents.add("cluster settings, statistics, replication slots and holds on history");
       contents.add(
           "the positions of sequences: each skips up to " + SequenceSkip.VALUES + " values");
-      plan.catalog().relations().forEach(this::checkSequence);
+      catalog.relations().forEach(this::checkSequence);
     } else if (span.start().compareTo(Keys.CATALOG_START) < 0) {
       contents.add("the directory of ranges, which the ranges write again");
     } else if (span.start().compareTo(Keys.TABLES_START) < 0) {
@@ -139,9 +142,9 @@ public final class LossReport {
         }
       }
       check(table);
-      plan.catalog().referencing(table.id()).forEach(this::check);
+      catalog.referencing(table.id()).forEach(this::check);
     }
-    for (DatabaseDescriptor database : plan.catalog().databases()) {
+    for (DatabaseDescriptor database : catalog.databases()) {
       if (KeySpan.prefix(new Key(KeyCodec.tablePrefix(database.id()))).overlaps(span)) {
         contents.add("the large objects of database " + database.name() + ", if it has any");
       }
@@ -215,7 +218,7 @@ public final class LossReport {
             "-- No column owns sequence %s: use setval to move it past the values in use."
                 .formatted(quoted(sequence).replaceAll("[\\r\\n]", " ")));
       }
-      plan.catalog()
+      catalog
           .table(sequence.ownerTableId())
           .ifPresent(table ->
               table.columns().stream()
@@ -238,7 +241,7 @@ public final class LossReport {
   }
 
   private String schema(Relation relation) {
-    return plan.catalog().schema(relation.schemaId()).map(SchemaDescriptor::name).orElse("");
+    return catalog.schema(relation.schemaId()).map(SchemaDescriptor::name).orElse("");
   }
 
   private String quoted(Relation relation) {

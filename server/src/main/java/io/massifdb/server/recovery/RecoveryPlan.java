@@ -1,16 +1,16 @@
 package io.massifdb.server.recovery;
 
-import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.cluster.membership.KnownCluster;
-import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.rangestore.recovery.RangePlan;
 import io.massifdb.rangestore.recovery.SurveyedReplica;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +31,14 @@ import java.util.stream.Stream;
 public final class RecoveryPlan {
   private final SortedMap<NodeId, Survey> surveys = new TreeMap<>();
   private final RangePlan ranges;
-  private final CatalogSnapshot catalog;
+  private final List<KeyValue> catalog = new ArrayList<>();
   private final byte[] file;
 
   /**
+   * @param catalogSpan the keys of the catalog, all of which must have survived
    * @throws IllegalStateException if no plan can be made of the surveys
    */
-  public RecoveryPlan(List<Survey> given) {
+  public RecoveryPlan(List<Survey> given, KeySpan catalogSpan) {
     for (Survey survey : given) {
       if (!survey.clusterId().equals(given.getFirst().clusterId())) {
         throw new IllegalStateException(
@@ -50,13 +51,12 @@ public final class RecoveryPlan {
     }
     file = SurveyFile.encode(List.copyOf(surveys.values()));
     ranges = RangePlan.of(replicas().toList(), survivors());
-    catalog = readCatalog();
+    readCatalog(catalogSpan);
   }
 
-  private CatalogSnapshot readCatalog() {
-    CatalogSnapshot read = CatalogSnapshot.empty();
+  private void readCatalog(KeySpan catalogSpan) {
     for (RangePlan.Part part : ranges.parts()) {
-      if (!part.span().overlaps(CatalogKeys.OBJECTS)) {
+      if (!part.span().overlaps(catalogSpan)) {
         continue;
       }
       SurveyedReplica source = part.source();
@@ -67,11 +67,10 @@ public final class RecoveryPlan {
       }
       for (KeyValue entry : survey(source.node()).catalog()) {
         if (part.span().contains(entry.key())) {
-          read = read.with(new DescriptorChange(null, Survey.descriptor(entry)));
+          catalog.add(entry);
         }
       }
     }
-    return read;
   }
 
   public byte[] file() {
@@ -82,8 +81,8 @@ public final class RecoveryPlan {
     return ranges;
   }
 
-  CatalogSnapshot catalog() {
-    return catalog;
+  List<KeyValue> catalog() {
+    return Collections.unmodifiableList(catalog);
   }
 
   Collection<Survey> surveys() {

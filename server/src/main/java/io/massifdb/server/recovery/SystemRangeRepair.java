@@ -92,7 +92,7 @@ public final class SystemRangeRepair {
     raise(
         CatalogKeys.ROW_IDS,
         survived ? number(CatalogKeys.ROW_IDS) + ROW_ID_MARGIN : surveyedMillis << 16);
-    for (Relation relation : plan.catalog().relations()) {
+    for (Relation relation : CatalogRecovery.catalog(plan).relations()) {
       if (relation instanceof SequenceDescriptor sequence) {
         Key key = CatalogKeys.sequence(sequence.id());
         put(key, SequenceSkip.after(sequence, get(key)));

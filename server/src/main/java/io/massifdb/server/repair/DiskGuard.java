@@ -75,7 +75,7 @@ final class DiskGuard {
   }
 
   void step() throws IOException {
-    node.seams().disk().space().ifPresent(this::measured);
+    node.disk().space().ifPresent(this::measured);
     long now = node.clock().monotonicNanos();
     notices.values().removeIf(notice -> now - notice.heardNanos() > NOTICE_VALID.toNanos());
     if (level == DiskLevel.FULL
@@ -133,7 +133,7 @@ final class DiskGuard {
     // Before that version the others cannot say that they are full, and all might stop following.
     pause(node.settings().isActive(FormatFeature.REPAIR) ? plan.paused() : Set.of());
     if (!plan.leases().isEmpty() && transferring.compareAndSet(false, true)) {
-      node.seams().scheduler().spawn("leases of a full disk", () -> transfer(plan.leases()));
+      node.scheduler().spawn("leases of a full disk", () -> transfer(plan.leases()));
     }
   }
 
@@ -157,7 +157,7 @@ final class DiskGuard {
       byte[] payload = message.encode();
       for (NodeDescriptor member : node.members().all()) {
         if (!member.id().equals(node.self())) {
-          node.seams().transport().send(member.id(), Channel.REPAIR, payload);
+          node.transport().send(member.id(), Channel.REPAIR, payload);
         }
       }
     }

@@ -1,11 +1,14 @@
 package io.massifdb.server.repair;
 
 import io.massifdb.cluster.holds.Hold;
+import io.massifdb.cluster.holds.Holds;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.ddl.gc.DroppedData.Waiting;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.backup.BackupHolds;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,21 +17,21 @@ import org.slf4j.LoggerFactory;
  * The holds that finished backups leave for the next incremental one. No statement ends them, so a
  * full disk does, where nothing else keeps dropped data.
  */
-final class IdleHolds {
+public final class IdleHolds {
   private static final Logger LOG = LoggerFactory.getLogger(IdleHolds.class);
 
   private IdleHolds() {}
 
   /** Blocks. */
-  static void revoke(RepairParts node, List<Waiting> waiting) {
+  public static void revoke(Holds holds, Supplier<StatusReport> status, List<Waiting> waiting) {
     if (waiting.isEmpty()) {
       return;
     }
-    List<Hold> held = node.holds().all().stream().filter(hold -> !hold.lost()).toList();
+    List<Hold> held = holds.all().stream().filter(hold -> !hold.lost()).toList();
     if (held.stream().noneMatch(BackupHolds::awaitsNextBackup)) {
       return;
     }
-    List<RangeReport> ranges = node.status().get().ranges();
+    List<RangeReport> ranges = status.get().ranges();
     List<Hold> obstacles =
         waiting.stream()
             .map(dropped -> keepers(dropped, held, ranges))
@@ -37,7 +40,7 @@ final class IdleHolds {
             .distinct()
             .toList();
     for (Hold hold : obstacles) {
-      if (node.holds().revoke(hold)) {
+      if (holds.revoke(hold)) {
         LOG.warn(
             "a full disk ends a hold on dropped data, so make a full backup next: hold={}",
             hold.name());

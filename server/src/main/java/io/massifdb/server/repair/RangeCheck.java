@@ -43,7 +43,7 @@ final class RangeCheck {
 
   RangeCheck(RepairParts node) {
     this.node = node;
-    this.random = node.seams().random().split("checks");
+    this.random = node.random().split("checks");
   }
 
   /** How often replicas differed at first sight. */
@@ -142,7 +142,7 @@ final class RangeCheck {
   }
 
   private CompletableFuture<byte[]> call(NodeId to, RepairMessage message) {
-    return node.seams().transport().call(to, Channel.REPAIR, message.encode(), CALL);
+    return node.transport().call(to, Channel.REPAIR, message.encode(), CALL);
   }
 
   private RepairMessage answer(CompletableFuture<byte[]> call) throws InterruptedException {

@@ -1,6 +1,6 @@
 package io.massifdb.server.repair;
 
-import io.massifdb.cluster.holds.Holds;
+import io.massifdb.cluster.health.HealthMonitor;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeAddresses;
@@ -9,9 +9,12 @@ import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Disk;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.Store;
-import io.massifdb.server.node.NodeSeams;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.function.Supplier;
@@ -20,24 +23,25 @@ import java.util.function.Supplier;
  * What repairs need of their node.
  *
  * @param status asks all nodes; blocks
+ * @param makeRoom clears dropped data at once, for a full disk; blocks
  */
 public record RepairParts(
-    NodeSeams seams,
+    Clock clock,
+    RandomSource random,
+    Scheduler scheduler,
+    Transport transport,
+    Disk disk,
     Store store,
     RangeSender sender,
     ClusterSettings settings,
     NodeAddresses members,
     NodeCondition condition,
     Supplier<StatusReport> status,
-    DroppedData dropped,
-    Holds holds) {
+    HealthMonitor health,
+    Runnable makeRoom) {
 
   NodeId self() {
-    return seams.transport().self();
-  }
-
-  Clock clock() {
-    return seams.clock();
+    return transport.self();
   }
 
   boolean leadsSystemRange() {

@@ -47,12 +47,12 @@ public final class Repairs implements MetricSource, AutoCloseable {
     this.node = node;
     this.rounds = new CheckRounds(node);
     this.guard = new DiskGuard(node);
-    node.seams().transport().register(Channel.REPAIR, this::receive);
+    node.transport().register(Channel.REPAIR, this::receive);
   }
 
   /** Without it the node only answers the checks of others. */
   public void start() {
-    Scheduler scheduler = node.seams().scheduler();
+    Scheduler scheduler = node.scheduler();
     scheduler.spawn("replica-checks", scheduler.vital(() -> repeat(rounds::pause, rounds::step)));
     scheduler.spawn("disk-guard", scheduler.vital(() -> repeat(() -> DiskGuard.STEP, guard::step)));
     scheduler.spawn(
@@ -89,7 +89,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
 
   /** One round of clearing dropped data for a full disk. Blocks. */
   public void makeRoom() {
-    IdleHolds.revoke(node, node.dropped().hurry());
+    node.makeRoom().run();
   }
 
   /** Checks a range now. Blocks. */
@@ -135,8 +135,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
   }
 
   private void later(Transport.Reply reply, Supplier<RepairMessage> answer) {
-    node.seams()
-        .scheduler()
+    node.scheduler()
         .spawn(
             "repair request",
             () -> {
@@ -157,6 +156,10 @@ public final class Repairs implements MetricSource, AutoCloseable {
       Thread.currentThread().interrupt();
       return said(false);
     }
+  }
+
+  RepairParts parts() {
+    return node;
   }
 
   void setDamaged() {

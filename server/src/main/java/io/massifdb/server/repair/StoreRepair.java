@@ -16,7 +16,6 @@ import io.massifdb.rangestore.engine.Folders;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.rangestore.recovery.Salvage;
-import io.massifdb.server.node.Node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -159,15 +158,15 @@ public final class StoreRepair {
    *
    * @param stop ends this run of the node, with the reason
    */
-  public void watch(Node node, Consumer<String> stop) {
+  public void watch(Repairs repairs, Consumer<String> stop) {
     try {
       boolean keepsFiles = true;
       for (int look = 1; !closed; look++) {
         boolean asksOthers = look % LOOKS_PER_STATUS == 0;
         keepsFiles =
             keepsFiles
-                && !isDone(() -> folder.kept().isEmpty() || finishRebuilding(node, asksOthers));
-        if (clock.await(damage, LOOK) && !closed && isDone(() -> giveWay(node))) {
+                && !isDone(() -> folder.kept().isEmpty() || finishRebuilding(repairs, asksOthers));
+        if (clock.await(damage, LOOK) && !closed && isDone(() -> giveWay(repairs))) {
           stop.accept("a file is corrupt: " + damage.join());
           return;
         }
@@ -195,14 +194,15 @@ public final class StoreRepair {
   }
 
   /** True when the node may stop: until then it still votes, and serves what only it has. */
-  private boolean giveWay(Node node) throws InterruptedException {
-    node.repairs().setDamaged();
+  private boolean giveWay(Repairs repairs) throws InterruptedException {
+    RepairParts node = repairs.parts();
+    repairs.setDamaged();
     Set<NodeId> down = node.health().liveness().down();
     var _ = node.store().handOverLeases(HAND_OVER, heir -> !down.contains(heir));
     if (wantsRestart()) {
       // Each node says that it is damaged before it asks, so of two at least one sees the other.
-      Set<NodeId> unsound = unsound(down, node.status());
-      if (node.store().descriptors().stream().allMatch(it -> canSpare(it, node.id(), unsound))) {
+      Set<NodeId> unsound = unsound(down, node.status().get());
+      if (node.store().descriptors().stream().allMatch(it -> canSpare(it, node.self(), unsound))) {
         return true;
       }
     }
@@ -231,9 +231,10 @@ public final class StoreRepair {
         > voters.size();
   }
 
-  private boolean finishRebuilding(Node node, boolean asksOthers) throws IOException {
+  private boolean finishRebuilding(Repairs repairs, boolean asksOthers) throws IOException {
+    RepairParts node = repairs.parts();
     Map<RangeId, Long> lost = node.store().replicasWithoutState();
-    node.repairs().setRebuilding(lost.size());
+    repairs.setRebuilding(lost.size());
     if (lost.isEmpty()) {
       for (Path kept : folder.kept()) {
         Folders.delete(kept);
@@ -241,9 +242,11 @@ public final class StoreRepair {
       LOG.warn("all replicas of this node are rebuilt, and the damaged files are deleted");
     } else if (asksOthers) {
       List<RangeReport> led =
-          node.status().ranges().stream().filter(range -> range.leaseholder() != null).toList();
+          node.status().get().ranges().stream()
+              .filter(range -> range.leaseholder() != null)
+              .toList();
       lost.forEach((range, replicaId) -> {
-        if (hasLeft(range, node.id(), led)) {
+        if (hasLeft(range, node.self(), led)) {
           node.store().forgetReplicaWithoutState(range, replicaId);
         }
       });

@@ -11,6 +11,7 @@ import io.massifdb.rangestore.engine.Folders;
 import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.recovery.CatalogRecovery;
 import io.massifdb.server.recovery.RecoveryPlan;
 import io.massifdb.server.recovery.SurveyFile;
 import java.io.IOException;
@@ -125,7 +126,7 @@ class RepairCommandsTest {
 
     // A crash in the middle of the exchange of folders.
     RecoveryPlan plan =
-        new RecoveryPlan(
+        CatalogRecovery.plan(
             SurveyFile.decode(Files.readAllBytes(folder.resolve("plan"))).orElseThrow());
     try (StoppedNode node = new StoppedNode(folder.resolve("3"))) {
       node.prepare(plan);
