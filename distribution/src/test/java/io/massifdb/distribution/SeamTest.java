@@ -56,10 +56,7 @@ class SeamTest {
           "io.massifdb.server.command");
 
   private static final Set<String> EXEMPT_TYPES =
-      Set.of(
-          "io.massifdb.rangestore.log.FileDisk",
-          "io.massifdb.server.Certificates",
-          "io.massifdb.server.NodeProcess");
+      Set.of("io.massifdb.rangestore.log.FileDisk", "io.massifdb.server.process.NodeProcess");
 
   @Test
   void noCallGoesAroundTheSeams() {

@@ -2,8 +2,8 @@ package io.massifdb.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import java.net.HttpURLConnection;

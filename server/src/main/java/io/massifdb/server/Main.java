@@ -8,6 +8,7 @@ import io.massifdb.server.command.RangeCommand;
 import io.massifdb.server.command.StartCommand;
 import io.massifdb.server.command.cert.CertCommand;
 import io.massifdb.server.command.config.Spelling;
+import io.massifdb.server.seam.FileFailures;
 import io.massifdb.server.seam.ProcessExit;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,9 +1,11 @@
 package io.massifdb.server;
 
 import io.massifdb.rangestore.replication.LeaseSettings;
+import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.nio.file.Files;

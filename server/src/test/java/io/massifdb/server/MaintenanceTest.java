@@ -13,6 +13,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.node.KnownSettings;
+import io.massifdb.server.process.NodeProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.rangestore.replication.LeaseSettings;
+import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.io.InputStream;

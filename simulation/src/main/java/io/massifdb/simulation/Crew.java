@@ -2,6 +2,8 @@ package io.massifdb.simulation;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.simulation.fault.FaultPlan;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.Actor;
 import io.massifdb.simulation.workload.Connection;
 import io.massifdb.simulation.workload.Workload;

@@ -1,7 +1,7 @@
 package io.massifdb.simulation;
 
-import io.massifdb.simulation.bugs.BugHunt;
 import io.massifdb.simulation.bugs.PlantedBug;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.WorkloadKind;
 import io.massifdb.testkit.SimulatedScheduler;
 import java.io.IOException;

@@ -10,6 +10,8 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.simulation.fault.FaultPlan;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDestinations;
 import io.massifdb.testkit.SimulatedNetwork;

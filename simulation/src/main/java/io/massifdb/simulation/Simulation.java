@@ -1,7 +1,10 @@
 package io.massifdb.simulation;
 
-import io.massifdb.server.repair.CheckOutcome;
-import io.massifdb.server.repair.Repairs;
+import io.massifdb.cluster.repair.CheckOutcome;
+import io.massifdb.cluster.repair.Repairs;
+import io.massifdb.simulation.fault.Fault;
+import io.massifdb.simulation.fault.FaultPlan;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.InvariantViolation;
 import io.massifdb.simulation.workload.WorkloadKind;
 import io.massifdb.testkit.SeededRandom;

@@ -1,5 +1,6 @@
 package io.massifdb.simulation;
 
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.WorkloadKind;
 import java.time.Duration;
 import java.util.Set;

@@ -1,6 +1,7 @@
 package io.massifdb.simulation;
 
 import io.massifdb.cluster.allocator.AllocatorSettings;
+import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.HistorySettings;
@@ -12,8 +13,8 @@ import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.rangestore.replication.LeaseSettings;
 import io.massifdb.server.node.NodeSettings;
-import io.massifdb.server.repair.RepairSettings;
-import io.massifdb.simulation.Focus.TinyLimit;
+import io.massifdb.simulation.fault.Focus;
+import io.massifdb.simulation.fault.Focus.TinyLimit;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.changes.ChangeReader;

@@ -7,6 +7,7 @@ import io.massifdb.cluster.archive.DataFile;
 import io.massifdb.cluster.archive.Seal;
 import io.massifdb.ddl.backup.BackupChain;
 import io.massifdb.ddl.backup.BackupCollection;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDestinations;
 import io.massifdb.testkit.SimulatedDestinations.Operation;

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
-import io.massifdb.simulation.Focus.TinyLimit;
+import io.massifdb.simulation.fault.Focus;
+import io.massifdb.simulation.fault.Focus.TinyLimit;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

@@ -13,6 +13,7 @@ import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.SnapshotTooOldException;

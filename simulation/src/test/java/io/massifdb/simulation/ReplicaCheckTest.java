@@ -12,6 +12,7 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.Node;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.WorkloadKind;
 import io.massifdb.testkit.SeededRandom;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.simulation.fault.Focus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

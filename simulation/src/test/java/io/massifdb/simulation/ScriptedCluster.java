@@ -3,6 +3,8 @@ package io.massifdb.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.server.node.NodeSettings;
+import io.massifdb.simulation.fault.FaultPlan;
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;

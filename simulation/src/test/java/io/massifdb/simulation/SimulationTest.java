@@ -2,6 +2,7 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.WorkloadKind;
 import java.time.Duration;
 import java.util.Set;

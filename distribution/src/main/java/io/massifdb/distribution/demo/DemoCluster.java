@@ -1,12 +1,12 @@
 package io.massifdb.distribution.demo;
 
 import io.massifdb.kvapi.Locality;
-import io.massifdb.server.NodeProcess;
 import io.massifdb.server.console.DemoControls;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.embedded.NodeFaults;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.NodeProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.massifdb.distribution.demo.DemoCluster;
-import io.massifdb.server.NodeProcess;
 import io.massifdb.server.console.DemoControls.NodeAction;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.process.NodeProcess;
 import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

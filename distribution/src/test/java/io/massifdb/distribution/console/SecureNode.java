@@ -3,13 +3,13 @@ package io.massifdb.distribution.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.rangestore.replication.LeaseSettings;
-import io.massifdb.server.Certificates;
 import io.massifdb.server.Main;
-import io.massifdb.server.NodeConfiguration;
-import io.massifdb.server.NodeProcess;
+import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.process.NodeProcess;
+import io.massifdb.server.security.Certificates;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.massifdb.server.command;
 
 import io.massifdb.cluster.rpc.HostAndPort;
-import io.massifdb.server.Advertised;
+import io.massifdb.server.configuration.Advertised;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

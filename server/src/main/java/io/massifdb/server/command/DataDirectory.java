@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.rangestore.log.FileDisk;
-import io.massifdb.server.FileFailures;
+import io.massifdb.server.seam.FileFailures;
 import io.massifdb.server.security.PrivateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.recovery.RecoveryPlan;
+import io.massifdb.cluster.recovery.Survey;
+import io.massifdb.cluster.recovery.SurveyFile;
 import io.massifdb.server.recovery.CatalogRecovery;
 import io.massifdb.server.recovery.LossReport;
-import io.massifdb.server.recovery.RecoveryPlan;
-import io.massifdb.server.recovery.Survey;
-import io.massifdb.server.recovery.SurveyFile;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.massifdb.server.command;
 
 import io.massifdb.cluster.rpc.HostAndPort;
-import io.massifdb.server.Certificates;
+import io.massifdb.server.security.Certificates;
 import io.massifdb.server.security.Credentials;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;

@@ -1,7 +1,7 @@
 package io.massifdb.server.command;
 
-import io.massifdb.server.NodeConfiguration;
-import io.massifdb.server.NodeProcess;
+import io.massifdb.server.configuration.NodeConfiguration;
+import io.massifdb.server.process.NodeProcess;
 
 /** A node that listens, with the lock on its directory. */
 record StartedNode(NodeProcess process, DataDirectory directory) implements AutoCloseable {

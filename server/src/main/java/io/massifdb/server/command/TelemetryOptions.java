@@ -1,7 +1,7 @@
 package io.massifdb.server.command;
 
-import io.massifdb.server.TelemetrySettings;
 import io.massifdb.server.command.config.DurationConverter;
+import io.massifdb.server.configuration.TelemetrySettings;
 import io.massifdb.server.log.LineFormat;
 import io.massifdb.server.log.LogLevels;
 import io.massifdb.server.log.ProcessLog;

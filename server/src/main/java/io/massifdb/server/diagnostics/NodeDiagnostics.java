@@ -6,7 +6,7 @@ import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.rangestore.ReplicaStatus;
-import io.massifdb.server.NodeConfiguration;
+import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.log.ProcessLog;
 import io.massifdb.server.node.Node;
 import io.massifdb.sqlengine.session.Version;

@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One run of a node inside an application, from its start until it is killed or closed. What {@link
- * io.massifdb.server.NodeProcess} is in production, but on an {@link InProcessNetwork} and with its
- * identity given. Thread-safe.
+ * io.massifdb.server.process.NodeProcess} is in production, but on an {@link InProcessNetwork} and
+ * with its identity given. Thread-safe.
  */
 final class EmbeddedNode {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);

@@ -1,10 +1,10 @@
 package io.massifdb.server.embedded;
 
 import io.massifdb.kvapi.Locality;
-import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.network.NodeCable;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.NodeProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

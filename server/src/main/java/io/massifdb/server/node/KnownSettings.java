@@ -1,12 +1,12 @@
 package io.massifdb.server.node;
 
 import io.massifdb.cluster.allocator.Thresholds;
+import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
-import io.massifdb.server.repair.RepairSettings;
 import io.massifdb.sqlengine.backup.BackupSettings;
 import io.massifdb.sqlengine.replication.ReplicationSettings;
 import io.massifdb.sqlengine.restore.RestoreSettings;

@@ -2,13 +2,15 @@ package io.massifdb.server.recovery;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
-import io.massifdb.catalog.descriptor.DescriptorCodec;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.KnownCluster;
+import io.massifdb.cluster.recovery.RecoveryPlan;
+import io.massifdb.cluster.recovery.Survey;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.NodeDescriptor;

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.cluster.recovery.RecoveryPlan;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.text.Quoting;

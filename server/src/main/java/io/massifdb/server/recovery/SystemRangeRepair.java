@@ -3,6 +3,8 @@ package io.massifdb.server.recovery;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.cluster.recovery.RecoveryPlan;
+import io.massifdb.cluster.recovery.Survey;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;

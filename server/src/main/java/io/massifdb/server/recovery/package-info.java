@@ -1,7 +1,5 @@
-/**
- * Plans the recovery from a lost majority and says what it may lose, without touching a file. Read
- * {@link io.massifdb.server.recovery.RecoveryPlan} first.
- */
+/// The parts of a recovery from a lost majority that need the SQL catalog: the survey of a node,
+/// the report of what may be lost, and the counters that must not repeat a value.
 @NullMarked
 package io.massifdb.server.recovery;
 

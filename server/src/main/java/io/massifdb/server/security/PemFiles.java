@@ -2,7 +2,7 @@ package io.massifdb.server.security;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.massifdb.server.FileFailures;
+import io.massifdb.server.seam.FileFailures;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

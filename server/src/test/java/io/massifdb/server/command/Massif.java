@@ -3,7 +3,7 @@ package io.massifdb.server.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.server.Main;
-import io.massifdb.server.NodeConfiguration;
+import io.massifdb.server.configuration.NodeConfiguration;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

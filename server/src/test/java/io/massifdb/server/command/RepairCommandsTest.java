@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.cluster.recovery.RecoveryPlan;
+import io.massifdb.cluster.recovery.SurveyFile;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.engine.EngineFolder;
 import io.massifdb.rangestore.engine.Folders;
-import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.node.Node;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.recovery.CatalogRecovery;
-import io.massifdb.server.recovery.RecoveryPlan;
-import io.massifdb.server.recovery.SurveyFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

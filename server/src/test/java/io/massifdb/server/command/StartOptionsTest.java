@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.kvapi.Locality;
-import io.massifdb.server.Advertised;
-import io.massifdb.server.NodeConfiguration;
+import io.massifdb.server.configuration.Advertised;
+import io.massifdb.server.configuration.NodeConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

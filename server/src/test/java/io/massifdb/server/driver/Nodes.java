@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Locality;
 import io.massifdb.rangestore.replication.LeaseSettings;
-import io.massifdb.server.Advertised;
-import io.massifdb.server.NodeConfiguration;
-import io.massifdb.server.NodeProcess;
-import io.massifdb.server.TelemetrySettings;
+import io.massifdb.server.configuration.Advertised;
+import io.massifdb.server.configuration.NodeConfiguration;
+import io.massifdb.server.configuration.TelemetrySettings;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.rangestore.replication.LeaseSettings;
-import io.massifdb.server.Certificates;
-import io.massifdb.server.NodeConfiguration;
-import io.massifdb.server.NodeProcess;
+import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.process.NodeProcess;
+import io.massifdb.server.security.Certificates;
 import io.massifdb.sqlengine.audit.AuditSettings;
 import java.io.IOException;
 import java.io.InputStream;

@@ -13,12 +13,12 @@ import static io.massifdb.simulation.workload.WorkloadKind.SEQUENTIAL;
 import static io.massifdb.simulation.workload.WorkloadKind.SETS;
 import static io.massifdb.simulation.workload.WorkloadKind.TRUNCATE;
 
-import io.massifdb.simulation.Fault;
-import io.massifdb.simulation.Focus;
-import io.massifdb.simulation.Focus.TinyLimit;
 import io.massifdb.simulation.bugs.Mutation.Answers;
 import io.massifdb.simulation.bugs.Mutation.LeavesOut;
 import io.massifdb.simulation.bugs.Mutation.Redirects;
+import io.massifdb.simulation.fault.Fault;
+import io.massifdb.simulation.fault.Focus;
+import io.massifdb.simulation.fault.Focus.TinyLimit;
 import io.massifdb.simulation.workload.WorkloadKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -280,7 +280,7 @@ public enum PlantedBug {
   }
 
   /** The workload of the n-th seed: one that can meet the bug. */
-  WorkloadKind workload(int n) {
+  public WorkloadKind workload(int n) {
     List<WorkloadKind> able =
         switch (this) {
           case EXPIRY_NOT_CHECKED, OLD_DEFINITION_USED -> List.of(DDL);
@@ -316,7 +316,7 @@ public enum PlantedBug {
   }
 
   /** What its seeds have for certain. */
-  Focus focus() {
+  public Focus focus() {
     return switch (this) {
       case LEASE_FOREVER, ORACLE_WITHOUT_LEASE_CHECK ->
           Focus.on(Fault.OUT_OF_CONSENSUS, Fault.ORACLE_PAUSE);
@@ -350,7 +350,7 @@ public enum PlantedBug {
    * A test that plays the one situation and fails with the bug, below {@code io.massifdb}; null for
    * a bug that seeds find soon.
    */
-  @Nullable String test() {
+  public @Nullable String test() {
     String rules = "rangestore.replica.LeaseholderRulesTest#";
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
     String announced = "rangestore.replica.AnnouncedCommitTest#";

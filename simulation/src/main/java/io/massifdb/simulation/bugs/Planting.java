@@ -14,18 +14,18 @@ import java.util.TreeMap;
  * Puts one bug at a time into the running product and takes it out again. Hardly a class is
  * changed, so everything else stays compiled and a hunt costs what a campaign costs.
  */
-final class Planting {
+public final class Planting {
   private final Instrumentation instrumentation;
 
-  Planting(Instrumentation instrumentation) {
+  public Planting(Instrumentation instrumentation) {
     this.instrumentation = instrumentation;
   }
 
-  void plant(PlantedBug bug) {
+  public void plant(PlantedBug bug) {
     redefine(bug, mutated(bug));
   }
 
-  void remove(PlantedBug bug) {
+  public void remove(PlantedBug bug) {
     Map<String, byte[]> originals = new TreeMap<>();
     bug.mutations()
         .forEach(mutation -> originals.put(mutation.owner(), original(mutation.owner())));

@@ -44,7 +44,7 @@ public final class Redefinition {
     }
   }
 
-  static Instrumentation instrumentation() throws IOException, InterruptedException {
+  public static Instrumentation instrumentation() throws IOException, InterruptedException {
     Instrumentation present = instrumentation;
     if (present == null) {
       Path jar = writeJar();

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.seam.Transport.Channel;
-import io.massifdb.server.NodeProcess;
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.sqltests.input.Fuzzer;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.CorruptedFrameException;

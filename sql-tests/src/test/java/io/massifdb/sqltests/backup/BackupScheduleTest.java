@@ -17,7 +17,7 @@ import io.massifdb.ddl.schedule.ScheduleStore;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.StoredFile;
-import io.massifdb.server.NodeProcess;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.sqlengine.schedule.Schedules;

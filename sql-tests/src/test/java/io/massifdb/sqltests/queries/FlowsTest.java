@@ -5,7 +5,7 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.server.NodeProcess;
+import io.massifdb.server.process.NodeProcess;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;

@@ -2,7 +2,7 @@ package io.massifdb.server.command.cert;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.massifdb.server.FileFailures;
+import io.massifdb.server.seam.FileFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.massifdb.server.command.cert;
 
-import io.massifdb.server.FileFailures;
+import io.massifdb.server.seam.FileFailures;
 import io.massifdb.server.security.Credentials;
 import io.massifdb.server.security.PemFiles;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.server.FileFailures;
+import io.massifdb.server.seam.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.archive.ArchiveException.Kind;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.FileNames;
 import io.massifdb.kvapi.archive.StoredFile;
-import io.massifdb.server.FileFailures;
+import io.massifdb.server.seam.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
