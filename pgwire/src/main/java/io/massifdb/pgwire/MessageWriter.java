@@ -6,7 +6,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.text.TextEncoding;
-import io.massifdb.expression.type.SqlType;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * flushed. Messages can be taken back to a {@link #mark} as long as nothing was handed over: that
  * is how a statement is run again without the client noticing. Confined to one thread.
  */
-public final class MessageWriter {
+public final class MessageWriter implements ResultSink {
   static final String CLIENT_ENCODING = "client_encoding";
 
   private static final int FULL_BYTES = 64 << 10;
@@ -62,27 +61,25 @@ public final class MessageWriter {
     this.sink = sink;
   }
 
-  /** A column of a result as the client is told about it. */
-  public record Column(String name, int tableOid, int columnNumber, SqlType type, short format) {}
-
-  /** The {@code client_encoding} that the client was last told by {@link #parameterStatus}. */
+  @Override
   public TextEncoding encoding() {
     return encoding;
   }
 
   // ---- handing over
 
-  /** Position to which {@link #rewind} can return. */
+  @Override
   public long mark() {
     dropUnfinished();
     return handedOver + size;
   }
 
+  @Override
   public boolean canRewind(long mark) {
     return mark >= handedOver;
   }
 
-  /** Takes back what was written since the mark; false when it is too late. */
+  @Override
   public boolean rewind(long mark) {
     if (mark < handedOver) {
       return false;
@@ -93,7 +90,7 @@ public final class MessageWriter {
     return true;
   }
 
-  /** As {@link #rewind}, but notices stay. */
+  @Override
   public void rewindResults(long mark) {
     if (mark < handedOver) {
       return;
@@ -112,18 +109,19 @@ public final class MessageWriter {
     size = kept;
   }
 
-  /** Results go there from now on, or with null to the client. Returns where they went before. */
+  @Override
   public @Nullable DivertedResult divert(@Nullable DivertedResult to) {
     DivertedResult before = diverted;
     diverted = to;
     return before;
   }
 
-  /** While held, nothing leaves on its own, however large the buffer grows. */
+  @Override
   public void hold() {
     held = true;
   }
 
+  @Override
   public void release() {
     held = false;
   }
@@ -165,11 +163,12 @@ public final class MessageWriter {
     return 1 + ByteBuffer.wrap(buffer).getInt(start + 1);
   }
 
+  @Override
   public boolean holdsNotices() {
     return firstNotice >= 0;
   }
 
-  /** Sends the notices alone. The other messages stay, and can still be taken back. */
+  @Override
   public void sendNoticesAhead() {
     dropUnfinished();
     ByteArrayOutputStream notices = new ByteArrayOutputStream();
@@ -263,6 +262,7 @@ public final class MessageWriter {
     end();
   }
 
+  @Override
   public void rowDescription(List<Column> columns) {
     if (diverted != null) {
       diverted.columns(columns);
@@ -282,6 +282,7 @@ public final class MessageWriter {
     end();
   }
 
+  @Override
   public void noData() {
     empty('n');
   }
@@ -295,13 +296,13 @@ public final class MessageWriter {
     end();
   }
 
-  /** Followed by {@link #value} for each column and {@link #endRow}. */
+  @Override
   public void beginRow(int columns) {
     begin('D');
     int16(columns);
   }
 
-  /** Null for SQL NULL. */
+  @Override
   public void value(byte @Nullable [] value) {
     if (value == null) {
       int32(-1);
@@ -310,6 +311,7 @@ public final class MessageWriter {
     }
   }
 
+  @Override
   public void value(byte[] source, int from, int to) {
     int length = to - from;
     int32(length);
@@ -318,7 +320,7 @@ public final class MessageWriter {
     size += length;
   }
 
-  /** An integer of so many bytes as a value in binary form. */
+  @Override
   public void binaryInteger(long value, int width) {
     int32(width);
     ensure(width);
@@ -327,7 +329,7 @@ public final class MessageWriter {
     }
   }
 
-  /** Decimal digits, without a detour over a string. */
+  @Override
   public void decimal(long value) {
     int lengthAt = size;
     int32(0);
@@ -357,6 +359,7 @@ public final class MessageWriter {
     size += count;
   }
 
+  @Override
   public void endRow() {
     if (diverted != null) {
       diverted.row(takeRow());
@@ -379,18 +382,19 @@ public final class MessageWriter {
     return values;
   }
 
-  /** DataRow messages written so far, for counting. */
+  @Override
   public long rows() {
     return rows;
   }
 
-  /** The tag of the last CommandComplete, once; null when none was written since. */
+  @Override
   public @Nullable String takeTag() {
     String tag = lastTag;
     lastTag = null;
     return tag;
   }
 
+  @Override
   public void commandComplete(String tag) {
     if (diverted != null) {
       diverted.complete(tag);
@@ -413,10 +417,12 @@ public final class MessageWriter {
     end();
   }
 
+  @Override
   public void emptyQueryResponse() {
     empty('I');
   }
 
+  @Override
   public void portalSuspended() {
     empty('s');
   }
@@ -439,6 +445,7 @@ public final class MessageWriter {
     copyResponse('G', columns, format);
   }
 
+  @Override
   public void copyOut(int columns, short format) {
     copyResponse('H', columns, format);
   }
@@ -457,12 +464,14 @@ public final class MessageWriter {
     end();
   }
 
+  @Override
   public void copyData(byte[] content) {
     begin('d');
     bytes(content);
     end();
   }
 
+  @Override
   public void copyDone() {
     empty('c');
   }
@@ -512,6 +521,7 @@ public final class MessageWriter {
     end();
   }
 
+  @Override
   public void ignored(IgnoredNotice notice) {
     Ignored kind = notice.kind();
     notice(
@@ -521,11 +531,12 @@ public final class MessageWriter {
         kind.reason());
   }
 
-  /** {@code severity}: NOTICE, WARNING, INFO ... */
+  @Override
   public void notice(String severity, String sqlState, String message) {
     notice(severity, sqlState, message, null);
   }
 
+  @Override
   public void notice(String severity, String sqlState, String message, @Nullable String detail) {
     if (!wantedSeverity.test(severity)) {
       return;
@@ -538,14 +549,12 @@ public final class MessageWriter {
     end();
   }
 
-  /** A notice with all the fields of an error. So many that they fill megabytes are not held. */
+  @Override
   public void notice(String severity, SqlException report) {
     notice(severity, report, false);
   }
 
-  /**
-   * @param ahead it is not held, as with {@link #sendNoticesAhead}
-   */
+  @Override
   public void notice(String severity, SqlException report, boolean ahead) {
     if (!wantedSeverity.test(severity)) {
       return;
@@ -569,7 +578,7 @@ public final class MessageWriter {
     wantedSeverity = wanted;
   }
 
-  /// What another session, or this one, sent by NOTIFY.
+  @Override
   public void notification(int processId, String channel, String payload) {
     try {
       begin('A');

@@ -8,7 +8,7 @@ import io.massifdb.simulation.workload.Actor;
 import io.massifdb.simulation.workload.Connection;
 import io.massifdb.simulation.workload.Workload;
 import io.massifdb.simulation.workload.World;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
@@ -173,7 +173,7 @@ final class Crew implements World {
   }
 
   @Override
-  public void onAnyNode(Consumer<SqlServices> work) {
+  public void onAnyNode(Consumer<StreamServices> work) {
     SimulatedSqlPort port = cluster.machines().get(random.nextInt(cluster.machines().size())).sql();
     if (port != null) {
       port.spawn(work);

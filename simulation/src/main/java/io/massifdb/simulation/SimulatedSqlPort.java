@@ -1,7 +1,7 @@
 package io.massifdb.simulation;
 
 import io.massifdb.server.node.Node;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
@@ -51,10 +51,10 @@ final class SimulatedSqlPort {
   }
 
   /** Runs work beside the node's sessions, if it serves. */
-  void spawn(Consumer<SqlServices> work) {
+  void spawn(Consumer<StreamServices> work) {
     Node serving = node;
     if (serving != null) {
-      scheduler.spawn("work on the node", () -> work.accept(serving.services()));
+      scheduler.spawn("work on the node", () -> work.accept(serving.streams()));
     }
   }
 

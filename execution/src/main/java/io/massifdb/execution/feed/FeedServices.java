@@ -2,6 +2,7 @@ package io.massifdb.execution.feed;
 
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.ClusterSettings;
@@ -42,4 +43,9 @@ public record FeedServices(
           "how much of a backlog a change stream orders at once");
 
   public static final List<ClusterSetting<?>> SETTINGS = List.of(LAG, SORT_BYTES, WINDOW_BYTES);
+
+  /// Opens a feed of the transactions that commit after a timestamp. The caller closes it.
+  public ChangeFeed open(FeedScope scope, Timestamp after) {
+    return new ChangeFeed(this, scope, after);
+  }
 }

@@ -20,7 +20,7 @@ import io.massifdb.server.login.Logins;
 import io.massifdb.sqlengine.audit.AuditEvent;
 import io.massifdb.sqlengine.audit.SessionAudit;
 import io.massifdb.sqlengine.backend.LocalBackends;
-import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
+import io.massifdb.sqlengine.session.ChangeStreams;
 import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.telemetry.Quoted;
@@ -539,7 +539,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
             "ssl",
             offersTls() ? "on" : "off"));
     opened.onNotifications(this::notificationsCame);
-    if (ReplicationCommands.areAskedFor(parameters)) {
+    if (ChangeStreams.areAskedFor(parameters)) {
       opened.replicateTo(new Streaming(opened));
     }
     backends.add(

@@ -68,14 +68,19 @@ import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.PlacementMetrics;
 import io.massifdb.sqlengine.backend.ClusterBackends;
+import io.massifdb.sqlengine.backup.BackupCommands;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.sqlengine.backup.Backups;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.replication.NodeStreams;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.sqlengine.replication.slot.SlotUpkeep;
 import io.massifdb.sqlengine.replication.slot.Slots;
 import io.massifdb.sqlengine.restore.RestoreRunner;
+import io.massifdb.sqlengine.restore.RestoreServices;
 import io.massifdb.sqlengine.schedule.Schedules;
 import io.massifdb.sqlengine.schemachange.IndexJobs;
 import io.massifdb.sqlengine.sequence.RowIds;
@@ -161,6 +166,8 @@ public final class Node implements ClusterService, AutoCloseable {
   private final IndexJobs indexJobs;
   private final SlotUpkeep slotUpkeep;
   private final Schedules schedules;
+  private final StreamServices streams;
+  private final BackupServices backups;
   private final RangeMoves moves;
   private final CatalogPlacements placements;
   private final Allocator allocator;
@@ -375,18 +382,81 @@ public final class Node implements ClusterService, AutoCloseable {
               var _ = storedSettings.reload();
               return new byte[0];
             });
-    this.services = services(metrics, settings, addresses);
-    this.statistics = new StatisticsCollection(services);
-    this.slotUpkeep = new SlotUpkeep(services.slots(), catalog::latest, localRanges);
-    this.indexJobs = new IndexJobs(services, localRanges);
+    MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
+    SpillSpace spill = SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES);
+    StatisticsStore tableStatistics = new StatisticsStore(catalog.entries());
+    History history = new History(id(), transactions, catalog, holds, changes);
+    this.streams =
+        new StreamServices(
+            transactions,
+            catalog,
+            history,
+            new FeedServices(changes, memory, spill, clusterSettings, seams.clock()),
+            new Slots(
+                identity.clusterId(),
+                catalog.entries(),
+                holds,
+                transactions,
+                clusterSettings,
+                seams.clock(),
+                seams.scheduler()),
+            new StatementPlanner(SystemTables.standard(), tableStatistics.forPlanner()),
+            version);
+    this.backups =
+        new BackupServices(
+            transactions,
+            catalog,
+            history,
+            new Jobs(id(), transactions, localRanges, seams.clock(), seams.scheduler()),
+            new Backups(
+                transactions,
+                catalog,
+                seams.destinations(),
+                clusterSettings,
+                identity.clusterId(),
+                seams.random().split("backups")),
+            backends,
+            clusterSettings,
+            storedSettings,
+            seams.clock());
+    this.services = services(metrics, settings, addresses, tableStatistics, memory, spill);
+    this.statistics =
+        new StatisticsCollection(
+            catalog,
+            services.planner(),
+            services.plans(),
+            tableStatistics,
+            services.sampler(),
+            services.usage(),
+            seams.clock());
+    this.slotUpkeep = new SlotUpkeep(streams.slots(), catalog::latest, localRanges);
+    this.indexJobs =
+        new IndexJobs(
+            transactions, catalog, services.planner(), memory, spill, seams.clock(), localRanges);
     RangePull pull =
         new RangePull(
             self.id(), sender, condition, status::gather, seams.random().split("restore"));
     services
         .jobs()
-        .register(JobKind.RESTORE, new RestoreRunner(services, pull, seams.scheduler(), self.id()));
-    this.schedules = new Schedules(services, localRanges, seams.scheduler());
-    services.backups().serve(services, self.id(), localRanges, seams.scheduler());
+        .register(
+            JobKind.RESTORE,
+            new RestoreRunner(
+                backups,
+                new RestoreServices(
+                    services.ranges(),
+                    pull,
+                    admission,
+                    memory,
+                    spill,
+                    services.sequences(),
+                    services.planner(),
+                    services.sampler(),
+                    tableStatistics,
+                    services.usage()),
+                seams.scheduler(),
+                self.id()));
+    this.schedules = new Schedules(backups, localRanges, seams.scheduler());
+    backups.backups().serve(backups, self.id(), localRanges, seams.scheduler());
     this.health =
         new HealthMonitor(
             seams.clock(),
@@ -488,41 +558,25 @@ public final class Node implements ClusterService, AutoCloseable {
         clusterSettings);
   }
 
-  private SqlServices services(Metrics metrics, NodeSettings settings, NodeAddresses addresses)
-      throws IOException {
+  private SqlServices services(
+      Metrics metrics,
+      NodeSettings settings,
+      NodeAddresses addresses,
+      StatisticsStore statistics,
+      MemoryPool memory,
+      SpillSpace spill) {
     PlanCache plans = new PlanCache(metrics);
-    StatisticsStore statistics = new StatisticsStore(catalog.entries());
-    MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
-    SpillSpace spill = SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES);
     NodeUsage usage =
         new NodeUsage(
             seams.transport().self(), backends.questions(), catalog, statistics, seams.clock());
     return new SqlServices(
         transactions,
         catalog,
-        new History(
-            id(),
-            transactions,
-            catalog,
-            holds,
-            new FeedServices(changes, memory, spill, clusterSettings, seams.clock())),
-        new Slots(
-            identity.clusterId(),
-            catalog.entries(),
-            holds,
-            transactions,
-            clusterSettings,
-            seams.clock(),
-            seams.scheduler()),
-        new Jobs(id(), transactions, localRanges, seams.clock(), seams.scheduler()),
-        new Backups(
-            transactions,
-            catalog,
-            seams.destinations(),
-            clusterSettings,
-            identity.clusterId(),
-            seams.random().split("backups")),
-        new StatementPlanner(SystemTables.standard(), statistics.forPlanner()),
+        streams.history(),
+        new NodeStreams(streams),
+        backups.jobs(),
+        new BackupCommands(backups),
+        streams.planner(),
         plans,
         statistics,
         new TableSampler(transactions, memory, spill, seams.random().split("statistics")),
@@ -656,6 +710,14 @@ public final class Node implements ClusterService, AutoCloseable {
   }
 
   // ---- what it offers
+
+  public StreamServices streams() {
+    return streams;
+  }
+
+  public BackupServices backups() {
+    return backups;
+  }
 
   public SqlServices services() {
     return services;

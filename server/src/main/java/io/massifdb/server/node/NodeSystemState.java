@@ -85,7 +85,7 @@ final class NodeSystemState implements SystemState {
 
   @Override
   public List<SlotStatus> slots() {
-    return node.services().slots().status();
+    return node.streams().slots().status();
   }
 
   @Override
@@ -107,7 +107,7 @@ final class NodeSystemState implements SystemState {
 
   @Override
   public List<ClusterSettingRow> clusterSettings() {
-    return ClusterSettingCommands.rows(node.services());
+    return ClusterSettingCommands.rows(node.services().version(), node.services().settings());
   }
 
   @Override

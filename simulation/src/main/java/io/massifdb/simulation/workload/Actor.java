@@ -3,7 +3,7 @@ package io.massifdb.simulation.workload;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.simulation.workload.Connection.Answer;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Fate;
 import java.time.Duration;
@@ -279,7 +279,7 @@ public final class Actor {
     }
   }
 
-  void onAnyNode(Consumer<SqlServices> work) {
+  void onAnyNode(Consumer<StreamServices> work) {
     world.onAnyNode(work);
   }
 

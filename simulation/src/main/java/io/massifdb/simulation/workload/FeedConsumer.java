@@ -19,7 +19,7 @@ import io.massifdb.simulation.workload.ChangeHistory.Delivered;
 import io.massifdb.simulation.workload.ChangeHistory.Row;
 import io.massifdb.simulation.workload.ChangeHistory.RowChange;
 import io.massifdb.sqlengine.history.History;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.txnlayer.SnapshotTooOldException;
 import io.massifdb.txnlayer.TransactionException;
@@ -38,7 +38,7 @@ final class FeedConsumer implements FeedScope {
   private static final String HOLD = "simulation";
   private static final Duration WAIT = Duration.ofMillis(200);
 
-  private final SqlServices node;
+  private final StreamServices node;
   private final History history;
   private final ChangeHistory checker;
 
@@ -48,14 +48,14 @@ final class FeedConsumer implements FeedScope {
   private Delivered open = new Delivered();
   private Map<KeySpan, TableDescriptor> tables = Map.of();
 
-  FeedConsumer(SqlServices node, ChangeHistory checker) {
+  FeedConsumer(StreamServices node, ChangeHistory checker) {
     this.node = node;
     this.history = node.history();
     this.checker = checker;
   }
 
   /** Starts the stream now; false if that did not work. */
-  static boolean begin(SqlServices node) {
+  static boolean begin(StreamServices node) {
     try {
       HoldBound bound = HoldBound.ofAge(Duration.ofHours(1));
       node.history()
@@ -69,12 +69,12 @@ final class FeedConsumer implements FeedScope {
   }
 
   void consume(Duration time, SeededRandom random) {
-    long until = node.clock().monotonicNanos() + time.toNanos();
+    long until = node.feeds().clock().monotonicNanos() + time.toNanos();
     try {
       position = history.holds().check(HOLD, HOLD).at();
       tables = tablesAt(position);
-      try (ChangeFeed feed = history.feed(this, position)) {
-        while (node.clock().monotonicNanos() < until) {
+      try (ChangeFeed feed = node.feeds().open(this, position)) {
+        while (node.feeds().clock().monotonicNanos() < until) {
           FeedEvent event = feed.next(WAIT);
           if (event != null) {
             take(event);

@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.replication.StreamServices;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -15,7 +15,7 @@ public interface World {
   Connection connect(String client, String database);
 
   /** Starts work on a thread of some node, where it ends with a crash; not if that node is down. */
-  void onAnyNode(Consumer<SqlServices> work);
+  void onAnyNode(Consumer<StreamServices> work);
 
   /** Whether no node fails or stalls in this run. */
   boolean isHealthy();

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.backend;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Backends;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.session.SessionUser;
@@ -19,14 +19,14 @@ import java.util.Optional;
 public final class SessionSignals implements Backends {
   private final SessionUser user;
   private final ClusterBackends backends;
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionMonitor monitor;
 
   public SessionSignals(
-      SessionUser user, ClusterBackends backends, MessageWriter writer, SessionMonitor monitor) {
+      SessionUser user, ClusterBackends backends, ResultSink results, SessionMonitor monitor) {
     this.user = user;
     this.backends = backends;
-    this.writer = writer;
+    this.results = results;
     this.monitor = monitor;
   }
 
@@ -51,7 +51,7 @@ public final class SessionSignals implements Backends {
     }
     boolean ended = backends.terminate(processId, Duration.ofMillis(waitMillis));
     if (!ended && waitMillis > 0) {
-      writer.notice(
+      results.notice(
           "WARNING",
           "01000",
           "backend with PID %d did not terminate within %d milliseconds"
@@ -63,7 +63,7 @@ public final class SessionSignals implements Backends {
   private boolean mayReach(int processId, boolean terminate) {
     Optional<SessionActivity> target = backends.find(processId);
     if (target.isEmpty()) {
-      writer.notice(
+      results.notice(
           "WARNING", "01000", "PID " + processId + " is not a PostgreSQL backend process");
       return false;
     }

@@ -6,9 +6,8 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.DestinationUris;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,10 +34,10 @@ final class BackupCommand {
           JobRows.column("end_time", SqlType.TIMESTAMPTZ));
 
   private final SessionContext session;
-  private final SqlServices services;
+  private final BackupServices services;
   private final UnaryOperator<Job> await;
 
-  BackupCommand(SessionContext session, SqlServices services, UnaryOperator<Job> await) {
+  BackupCommand(SessionContext session, BackupServices services, UnaryOperator<Job> await) {
     this.session = session;
     this.services = services;
     this.await = await;

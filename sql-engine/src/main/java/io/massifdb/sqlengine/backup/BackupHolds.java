@@ -16,7 +16,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +41,7 @@ public final class BackupHolds {
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
 
-  public BackupHolds(SqlServices services) {
+  public BackupHolds(BackupServices services) {
     this.holds = services.history().holds();
     this.transactions = services.transactions();
     this.catalog = services.catalog();

@@ -24,7 +24,6 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
-import io.massifdb.sqlengine.session.SqlServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +40,12 @@ import org.slf4j.LoggerFactory;
 final class BackupJob implements JobRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BackupJob.class);
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final Backups backups;
   private final ExportCalls calls;
   private final BackupHolds holds;
 
-  BackupJob(SqlServices services, Backups backups, ExportCalls calls) {
+  BackupJob(BackupServices services, Backups backups, ExportCalls calls) {
     this.services = services;
     this.backups = backups;
     this.calls = calls;

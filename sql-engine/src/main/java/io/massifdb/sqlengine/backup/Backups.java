@@ -26,7 +26,6 @@ import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSettings;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +66,7 @@ public final class Backups {
   }
 
   /** Lets this node run backups, and write the files of those that others run. */
-  public void serve(SqlServices services, NodeId self, LeaseView leases, Scheduler scheduler) {
+  public void serve(BackupServices services, NodeId self, LeaseView leases, Scheduler scheduler) {
     ExportCalls calls = new ExportCalls(services, this, self, leases, scheduler);
     calls.register();
     services.jobs().register(JobKind.BACKUP, new BackupJob(services, this, calls));
@@ -90,7 +89,7 @@ public final class Backups {
   }
 
   /** It reads the collection, and writes nothing. */
-  public PlannedBackup plan(BackupRequest request, SqlServices services) {
+  public PlannedBackup plan(BackupRequest request, BackupServices services) {
     Destination destination = open(request.uri());
     BackupCollection collection = new BackupCollection(destination);
     String passphrase = request.passphrase();
@@ -143,7 +142,7 @@ public final class Backups {
 
   /// Adds the tables that were partitions at any moment of the backup. The job stores the result,
   /// so a node that takes it over exports the same keys, whichever release it runs.
-  private static BackupSpec withPartitions(BackupSpec spec, SqlServices services) {
+  private static BackupSpec withPartitions(BackupSpec spec, BackupServices services) {
     CatalogSnapshot now = services.catalog().latest();
     BackupScope scope = spec.scope();
     if (scope.kind() != BackupScope.Kind.TABLES

@@ -7,7 +7,6 @@ import io.massifdb.ddl.backup.CatalogHistory;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.ChangeQuery;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,14 +20,14 @@ final class CatalogHistoryReader {
   private CatalogHistoryReader() {}
 
   /// The end of a backup is the last timestamp of a millisecond, which may not be over yet.
-  static void awaitEnd(SqlServices services, BackupSpec spec, Runnable cancelled) {
+  static void awaitEnd(BackupServices services, BackupSpec spec, Runnable cancelled) {
     while (!services.transactions().now().isAfter(spec.end())) {
       cancelled.run();
       Pauses.sleep(services.clock(), Duration.ofMillis(1));
     }
   }
 
-  static CatalogHistory read(SqlServices services, BackupSpec spec) {
+  static CatalogHistory read(BackupServices services, BackupSpec spec) {
     List<CatalogHistory.Revision> revisions = new ArrayList<>();
     Consumer<Change> add =
         change ->

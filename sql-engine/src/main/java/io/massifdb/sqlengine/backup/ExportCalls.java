@@ -14,7 +14,6 @@ import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.sqlengine.backend.NodeQuestions;
-import io.massifdb.sqlengine.session.SqlServices;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,7 +36,7 @@ final class ExportCalls {
 
   private static final int PROBE_BYTES_MAX = 1024;
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final Backups backups;
   private final LeaseView leases;
   private final Scheduler scheduler;
@@ -45,7 +44,11 @@ final class ExportCalls {
   private final NodeQuestions questions;
 
   ExportCalls(
-      SqlServices services, Backups backups, NodeId self, LeaseView leases, Scheduler scheduler) {
+      BackupServices services,
+      Backups backups,
+      NodeId self,
+      LeaseView leases,
+      Scheduler scheduler) {
     this.services = services;
     this.backups = backups;
     this.self = self;

@@ -15,7 +15,6 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.archive.Destination;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class ExportRound {
   private static final Duration BUDGET = Duration.ofSeconds(30);
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final ExportCalls calls;
   private final JobRun run;
   private final BackupSpec spec;
@@ -51,7 +50,7 @@ final class ExportRound {
   private long bytes;
   private volatile @Nullable RuntimeException fatal;
 
-  ExportRound(SqlServices services, ExportCalls calls, JobRun run, BackupSpec spec) {
+  ExportRound(BackupServices services, ExportCalls calls, JobRun run, BackupSpec spec) {
     this.services = services;
     this.calls = calls;
     this.run = run;

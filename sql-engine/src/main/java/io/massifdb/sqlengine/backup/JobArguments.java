@@ -40,6 +40,10 @@ public final class JobArguments {
     return types;
   }
 
+  public EvaluationContext evaluation() {
+    return evaluation;
+  }
+
   public String text(TextArgument argument) {
     if (argument.constant() != null) {
       return argument.constant();

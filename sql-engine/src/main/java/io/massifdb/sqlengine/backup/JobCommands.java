@@ -2,6 +2,9 @@ package io.massifdb.sqlengine.backup;
 
 import io.massifdb.cluster.archive.ArchiveErrors;
 import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
@@ -9,14 +12,10 @@ import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.archive.ArchiveException;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.restore.RestoreCommand;
-import io.massifdb.sqlengine.schedule.ScheduleCommands;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -26,33 +25,31 @@ import java.util.List;
 public final class JobCommands {
 
   private final SessionContext session;
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final CatalogStore catalog;
+  private final Jobs nodeJobs;
+  private final BackupStatements backups;
+  private final ClusterVersion version;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
 
   public JobCommands(
       SessionContext session,
-      SqlServices services,
-      MessageWriter writer,
+      CatalogStore catalog,
+      Jobs nodeJobs,
+      BackupStatements backups,
+      ClusterVersion version,
+      ResultSink results,
       SessionTransaction transaction,
       PlanExecutor executor) {
     this.session = session;
-    this.services = services;
-    this.writer = writer;
+    this.catalog = catalog;
+    this.nodeJobs = nodeJobs;
+    this.backups = backups;
+    this.version = version;
+    this.results = results;
     this.transaction = transaction;
     this.executor = executor;
-  }
-
-  public static List<Column> columns(Statement.JobStatement statement) {
-    return switch (statement) {
-      case Statement.Backup _ -> BackupCommand.COLUMNS;
-      case Statement.ShowBackups _ -> ShowBackupCommand.CHAIN_COLUMNS;
-      case Statement.ShowBackup _ -> ShowBackupCommand.OBJECT_COLUMNS;
-      case Statement.Restore _ -> RestoreCommand.COLUMNS;
-      case Statement.ScheduleStatement schedule -> ScheduleCommands.columns(schedule);
-      case Statement.ControlJob _ -> List.of();
-    };
   }
 
   public void run(
@@ -61,7 +58,7 @@ public final class JobCommands {
       Arguments bound,
       boolean describeRows) {
     bound.requireFor(parsed);
-    services.version().require(FormatFeature.BACKUPS, statement.command());
+    version.require(FormatFeature.BACKUPS, statement.command());
     transaction.ensure();
     // A job is no part of a transaction: it would neither see its writes nor end with it.
     if (!statement.isShow() && (transaction.inBlock() || !transaction.isUntouched())) {
@@ -72,24 +69,12 @@ public final class JobCommands {
     EvaluationContext evaluation = executor.evaluation(List.of());
     JobArguments arguments = new JobArguments(bound, evaluation);
     JobRows rows =
-        new JobRows(writer, columns(statement), bound.formats(), evaluation, describeRows);
+        new JobRows(results, backups.columns(statement), bound.formats(), evaluation, describeRows);
     try {
-      switch (statement) {
-        case Statement.Backup backup ->
-            new BackupCommand(session, services, this::await).run(backup, arguments, rows);
-        case Statement.ShowBackups show ->
-            new ShowBackupCommand(services.backups(), arguments, rows).chains(show);
-        case Statement.ShowBackup show ->
-            new ShowBackupCommand(services.backups(), arguments, rows).objects(show);
-        case Statement.Restore restore ->
-            new RestoreCommand(session, services, restore, arguments)
-                .run(writer, rows, this::await);
-        case Statement.ScheduleStatement schedule -> {
-          BackupCommand command = new BackupCommand(session, services, this::await);
-          new ScheduleCommands(services, arguments, evaluation, rows, writer)
-              .run(schedule, backup -> command.request(backup, arguments));
-        }
-        case Statement.ControlJob control -> control(control, arguments);
+      if (statement instanceof Statement.ControlJob control) {
+        control(control, arguments);
+      } else {
+        backups.run(statement, session, arguments, rows, this::await);
       }
     } catch (ArchiveException e) {
       throw ArchiveErrors.toSql(e);
@@ -103,7 +88,7 @@ public final class JobCommands {
    */
   public Job await(Job job) {
     transaction.releaseCatalog();
-    Job ended = services.jobs().await(job.id(), session.interruption()::check);
+    Job ended = nodeJobs.await(job.id(), session.interruption()::check);
     ended.requireSuccess();
     return ended;
   }
@@ -112,7 +97,7 @@ public final class JobCommands {
     long id =
         (Long)
             TextParser.parse(arguments.text(control.job()), SqlType.INT8, EvaluationContext.NONE);
-    if (services.catalog().jobs().find(id).isPresent()) {
+    if (catalog.jobs().find(id).isPresent()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           control.command() + " is not supported for schema changes",
@@ -120,9 +105,9 @@ public final class JobCommands {
           "Cancel the statement, or drop the index.");
     }
     switch (control.action()) {
-      case PAUSE -> services.jobs().pause(id);
-      case RESUME -> services.jobs().resume(id);
-      case CANCEL -> services.jobs().cancel(id);
+      case PAUSE -> nodeJobs.pause(id);
+      case RESUME -> nodeJobs.resume(id);
+      case CANCEL -> nodeJobs.cancel(id);
     }
   }
 }

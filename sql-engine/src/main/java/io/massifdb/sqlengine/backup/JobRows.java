@@ -6,15 +6,15 @@ import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.ResultEncoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the typed result of a command, in the formats that the client has asked for. */
 public final class JobRows {
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final List<Column> columns;
   private final short[] formats;
   private final EvaluationContext evaluation;
@@ -24,12 +24,12 @@ public final class JobRows {
    * @param describeRows false if the client gets the columns from a Describe message instead
    */
   JobRows(
-      MessageWriter writer,
+      ResultSink results,
       List<Column> columns,
       short[] formats,
       EvaluationContext evaluation,
       boolean describeRows) {
-    this.writer = writer;
+    this.results = results;
     this.columns = columns;
     this.formats = formats;
     this.evaluation = evaluation;
@@ -45,36 +45,40 @@ public final class JobRows {
     return moment.millis() * 1000;
   }
 
-  void warn(String message) {
-    writer.notice("WARNING", SqlState.WARNING.code(), message);
+  public void notice(String message) {
+    results.notice("NOTICE", "00000", message);
+  }
+
+  public void warn(String message) {
+    results.notice("WARNING", SqlState.WARNING.code(), message);
   }
 
   /** Integers and times are {@link Long}s. */
   public void row(@Nullable Object... values) {
     describe();
-    writer.beginRow(values.length);
+    results.beginRow(values.length);
     for (int i = 0; i < values.length; i++) {
       Object value = values[i];
       SqlType type = columns.get(i).type();
       if (value == null) {
-        writer.value(null);
+        results.value(null);
       } else if (ResultEncoder.format(formats, i, values.length) == 1) {
-        writer.value(BinaryFormat.encode(value, type, writer.encoding()));
+        results.value(BinaryFormat.encode(value, type, results.encoding()));
       } else {
-        writer.value(writer.encoding().encode(TextFormat.format(value, type, evaluation)));
+        results.value(results.encoding().encode(TextFormat.format(value, type, evaluation)));
       }
     }
-    writer.endRow();
+    results.endRow();
   }
 
   public void complete(String tag) {
     describe();
-    writer.commandComplete(tag);
+    results.commandComplete(tag);
   }
 
   private void describe() {
     if (undescribed) {
-      writer.rowDescription(columns);
+      results.rowDescription(columns);
       undescribed = false;
     }
   }

@@ -13,7 +13,6 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.FileNames;
 import io.massifdb.kvapi.seam.RandomSource;
-import io.massifdb.sqlengine.session.SqlServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -30,7 +29,7 @@ final class RangeExport {
   /** A slow export ends its file after this time, so that its job has a checkpoint. */
   private static final Duration FILE_TIME = Duration.ofSeconds(10);
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final BackupSpec spec;
   private final Destination destination;
   private final RandomSource random;
@@ -42,7 +41,7 @@ final class RangeExport {
   private @Nullable Key last;
   private long entries;
 
-  RangeExport(SqlServices services, Backups backups, BackupSpec spec) {
+  RangeExport(BackupServices services, Backups backups, BackupSpec spec) {
     this.services = services;
     this.spec = spec;
     this.destination = backups.open(spec.uri());

@@ -19,7 +19,7 @@ import io.massifdb.ddl.backup.ObjectSize;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.archive.Destination;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.HashMap;
 import java.util.List;

@@ -17,19 +17,20 @@ import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.check.IndexCheck;
 import io.massifdb.execution.check.Problem;
 import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.context.RowIdSource;
 import io.massifdb.execution.reference.ReferenceEvents;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SessionResources;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -37,6 +38,7 @@ import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,27 +57,36 @@ public final class CheckTableCommand {
   private static final PlannerSettings SETTINGS = PlannerSettings.without(Technique.FLOWS);
 
   private final SessionContext session;
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final StatementPlanner planner;
+  private final PlanCache plans;
+  private final RowIdSource rowIds;
+  private final SpillSpace spill;
   private final SessionTransaction transaction;
   private final Attempts attempts;
-  private final SessionResources resources;
   private final PlanExecutor executor;
   private final List<TableDescriptor> tables;
 
   /** Resolves the names; the user must own all the tables. */
   public CheckTableCommand(
       SessionContext session,
-      SqlServices services,
+      TransactionCoordinator transactions,
+      StatementPlanner planner,
+      PlanCache plans,
+      RowIdSource rowIds,
+      SpillSpace spill,
       SessionTransaction transaction,
       Attempts attempts,
-      SessionResources resources,
       PlanExecutor executor,
       Statement.CheckTable statement) {
     this.session = session;
-    this.services = services;
+    this.transactions = transactions;
+    this.planner = planner;
+    this.plans = plans;
+    this.rowIds = rowIds;
+    this.spill = spill;
     this.transaction = transaction;
     this.attempts = attempts;
-    this.resources = resources;
     this.executor = executor;
     this.tables =
         statement.tables().stream()
@@ -91,7 +102,7 @@ public final class CheckTableCommand {
         .isPresent()) {
       return false;
     }
-    SystemTables system = services.planner().systemTables();
+    SystemTables system = planner.systemTables();
     String name = parts.getLast();
     return parts.size() > 1
         ? system.find(parts.get(parts.size() - 2), name).isPresent()
@@ -163,12 +174,12 @@ public final class CheckTableCommand {
     ExecutionContext context = context();
     BulkServices bulk =
         new BulkServices(
-            services.transactions(),
+            transactions,
             context.memory(),
-            services.spill(),
+            spill,
             context.evaluation(),
             session.interruption()::check);
-    TableLayout layout = services.planner().indexedLayout(table, transaction.catalog());
+    TableLayout layout = planner.indexedLayout(table, transaction.catalog());
     // A query would fail on a row that cannot be decoded.
     if (new IndexCheck(layout, context.data(), bulk, report).run()) {
       new ConstraintCheck(table, transaction.catalog(), this::open, context.evaluation(), report)
@@ -181,10 +192,10 @@ public final class CheckTableCommand {
         new TransactionAccess(transaction.open(), false),
         executor.evaluation(List.of()),
         executor.memoryBudget(),
-        services.spill(),
-        services.rowIds(),
-        services.planner().systemTables(),
-        resources::systemContext,
+        spill,
+        rowIds,
+        planner.systemTables(),
+        executor::systemContext,
         null,
         new ReferenceEvents());
   }
@@ -202,23 +213,21 @@ public final class CheckTableCommand {
     PlannedStatement planned =
         transaction.schema().hasOwnSchemaChanges()
             ? plan(sql, catalog)
-            : services.plans().get(key, catalog, () -> plan(sql, catalog));
+            : plans.get(key, catalog, () -> plan(sql, catalog));
     return Executor.execute(planned.plan(), context());
   }
 
   private PlannedStatement plan(String sql, CatalogSnapshot catalog) {
-    return services
-        .planner()
-        .plan(
-            SqlParser.parseOne(sql),
-            catalog,
-            session.databaseId(),
-            session.searchPath().all(),
-            List.of(),
-            SETTINGS,
-            null,
-            null,
-            Variables.NONE,
-            new CatalogDependencies());
+    return planner.plan(
+        SqlParser.parseOne(sql),
+        catalog,
+        session.databaseId(),
+        session.searchPath().all(),
+        List.of(),
+        SETTINGS,
+        null,
+        null,
+        Variables.NONE,
+        new CatalogDependencies());
   }
 }

@@ -8,6 +8,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.gc.PendingLoads;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.TransactionAccess;
@@ -17,18 +18,21 @@ import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.bulk.PrivateSpans;
 import io.massifdb.execution.bulk.RowMove;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.schemachange.IndexProgress;
+import io.massifdb.sqlengine.session.RangeAdministration;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -37,15 +41,30 @@ import org.jspecify.annotations.Nullable;
 /** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
 public final class BulkLoads implements PrivateSpans {
   private final SessionContext session;
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final RangeAdministration ranges;
+  private final SpillSpace spill;
+  private final ClusterSettings settings;
   private final SessionTransaction transaction;
   private final PendingLoads pending;
 
-  public BulkLoads(SessionContext session, SqlServices services, SessionTransaction transaction) {
+  public BulkLoads(
+      SessionContext session,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      RangeAdministration ranges,
+      SpillSpace spill,
+      ClusterSettings settings,
+      SessionTransaction transaction) {
     this.session = session;
-    this.services = services;
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.ranges = ranges;
+    this.spill = spill;
+    this.settings = settings;
     this.transaction = transaction;
-    this.pending = new PendingLoads(services.catalog().entries(), services.transactions());
+    this.pending = new PendingLoads(catalogStore.entries(), transactions);
   }
 
   /** Whether the INSERT fills a table that is private and empty, and never reads what it wrote. */
@@ -64,8 +83,11 @@ public final class BulkLoads implements PrivateSpans {
             && Truncation.mayMove(table)
             && PublishedTable.of(table, catalog).isEmpty()
             && !transaction.open().hasWrites()
-            && services.settings().isActive(FormatFeature.SESSION_PRESENCE);
-    return possible ? new EmptyTableLoad(services, transaction, this, table, insert.table()) : null;
+            && settings.isActive(FormatFeature.SESSION_PRESENCE);
+    return possible
+        ? new EmptyTableLoad(
+            transactions, catalogStore, ranges, transaction, this, table, insert.table())
+        : null;
   }
 
   private static boolean onlyWrites(PhysicalPlan.Insert insert) {
@@ -96,7 +118,7 @@ public final class BulkLoads implements PrivateSpans {
         for (KeyValue row : chunk.pairs()) {
           bytes += row.key().length() + Objects.requireNonNull(row.value()).length;
         }
-        if (bytes >= services.transactions().ingestBytesMin()) {
+        if (bytes >= transactions.ingestBytesMin()) {
           return true;
         }
       }
@@ -150,12 +172,7 @@ public final class BulkLoads implements PrivateSpans {
   }
 
   BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
-    return new BulkServices(
-        services.transactions(),
-        memory,
-        services.spill(),
-        evaluation,
-        session.interruption()::check);
+    return new BulkServices(transactions, memory, spill, evaluation, session.interruption()::check);
   }
 
   @Override

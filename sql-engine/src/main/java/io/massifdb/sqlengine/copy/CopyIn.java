@@ -8,7 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.backend.StatementProgress;
 import java.util.Arrays;
 import java.util.List;
@@ -22,7 +22,7 @@ final class CopyIn implements CopyReader.Sink, AutoCloseable {
   private final TableLoad load;
   private final List<String> columns;
   private final List<SqlType> types;
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final StatementProgress progress;
   private final CopyReader records;
 
@@ -43,12 +43,12 @@ final class CopyIn implements CopyReader.Sink, AutoCloseable {
       CopyTarget target,
       CopyOptions options,
       EvaluationContext evaluation,
-      MessageWriter writer,
+      ResultSink results,
       StatementProgress progress) {
     this.load = load;
     this.columns = target.columns();
     this.types = target.types().stream().map(SqlType::withoutModifiers).toList();
-    this.writer = writer;
+    this.results = results;
     this.progress = progress;
     this.batch = Batch.vectors(types, 16);
     this.records =
@@ -81,7 +81,7 @@ final class CopyIn implements CopyReader.Sink, AutoCloseable {
 
   @Override
   public void warn(String message) {
-    writer.notice("WARNING", "01000", message);
+    results.notice("WARNING", "01000", message);
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
@@ -172,7 +173,7 @@ public final class CopyRunner {
           SqlState.FEATURE_NOT_SUPPORTED, "COPY query must have a RETURNING clause");
     }
     List<SqlType> types = plan.types();
-    List<String> names = plan.columns().stream().map(MessageWriter.Column::name).toList();
+    List<String> names = plan.columns().stream().map(ResultSink.Column::name).toList();
     options.requireColumns(names);
     executor.requireRights(plan);
     writer.copyOut(types.size(), options.formatCode());

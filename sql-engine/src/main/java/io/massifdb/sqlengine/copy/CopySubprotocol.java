@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.copy;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.session.Interruption;
 import io.massifdb.sqlengine.session.StatementLifecycle;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The messages of a COPY FROM STDIN, from its statement to CopyDone or CopyFail. */
 public final class CopySubprotocol {
   private final SessionCommit commit;
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final CopyRunner runner;
   private final StatementLifecycle lifecycle;
@@ -33,7 +33,7 @@ public final class CopySubprotocol {
 
   public CopySubprotocol(
       SessionCommit commit,
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       CopyRunner runner,
       StatementLifecycle lifecycle,
@@ -41,7 +41,7 @@ public final class CopySubprotocol {
       Attempts attempts,
       ShownActivity activity) {
     this.commit = commit;
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.runner = runner;
     this.lifecycle = lifecycle;
@@ -79,7 +79,7 @@ public final class CopySubprotocol {
       if (!copyOfPortal || lastBeforeSync) {
         commit.commitImplicit();
       }
-      writer.commandComplete("COPY " + rows);
+      results.commandComplete("COPY " + rows);
     });
     lifecycle.end(null);
     endCopy();

@@ -8,6 +8,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.bulk.DivertedLoad;
@@ -15,10 +16,11 @@ import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.kvapi.Key;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.RangeAdministration;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// an older catalog could not follow that change, so the session must be alone in its database
 /// then.
 final class EmptyTableLoad implements AutoCloseable {
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final RangeAdministration ranges;
   private final SessionTransaction transaction;
   private final BulkLoads bulk;
   private final TableDescriptor table;
@@ -41,12 +45,16 @@ final class EmptyTableLoad implements AutoCloseable {
   private @Nullable TableDescriptor spare;
 
   EmptyTableLoad(
-      SqlServices services,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      RangeAdministration ranges,
       SessionTransaction transaction,
       BulkLoads bulk,
       TableDescriptor table,
       TableLayout layout) {
-    this.services = services;
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.ranges = ranges;
     this.transaction = transaction;
     this.bulk = bulk;
     this.table = table;
@@ -57,9 +65,7 @@ final class EmptyTableLoad implements AutoCloseable {
 
   /// Where the next batch is written.
   ExecutionContext forBatch(ExecutionContext context) {
-    if (load != null
-        && spare == null
-        && load.writtenBytes() >= services.transactions().ingestBytesMin()) {
+    if (load != null && spare == null && load.writtenBytes() >= transactions.ingestBytesMin()) {
       if (isReplaceable() && isAlone()) {
         divert(load, context);
       } else {
@@ -82,7 +88,7 @@ final class EmptyTableLoad implements AutoCloseable {
     CatalogSnapshot catalog = transaction.catalog();
     SchemaChange emptied = SchemaChange.of(catalog.with(Truncation.emptied(table)));
     spare =
-        IndexIds.madeUnique(catalog, emptied, services.catalog()::newId)
+        IndexIds.madeUnique(catalog, emptied, catalogStore::newId)
             .catalog()
             .table(table.id())
             .orElseThrow();
@@ -96,16 +102,16 @@ final class EmptyTableLoad implements AutoCloseable {
   /// Whether nothing would be lost with the table's present indexes: a row, a split point, a
   /// stream's messages or another's DDL.
   private boolean isReplaceable() {
-    CatalogSnapshot newest = services.catalog().latest();
+    CatalogSnapshot newest = catalogStore.latest();
     return newest.table(table.id()).filter(table::equals).isPresent()
         && PublishedTable.of(table, newest).isEmpty()
         && isEmpty()
-        && !services.ranges().isSplit(layout.primary().span());
+        && !ranges.isSplit(layout.primary().span());
   }
 
   /// It reads the present, which the snapshot of the session's transaction may not show.
   private boolean isEmpty() {
-    Transaction reader = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
       return TableProbe.count(table, reader, 1) == 0;
     } finally {

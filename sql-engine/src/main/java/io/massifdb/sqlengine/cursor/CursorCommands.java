@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.cursor;
 
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.memory.SessionMemory;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.spill.SpillSpace;
@@ -8,8 +9,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.ResultEncoder;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
@@ -17,7 +19,6 @@ import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.prepared.StatementDescriber;
 import io.massifdb.sqlengine.prepared.StatementPreparer;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -28,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** DECLARE, FETCH, MOVE and CLOSE, and the reading of cursors WITH HOLD before a commit. */
 public final class CursorCommands {
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final SpillSpace spill;
+  private final Clock clock;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final Portals portals;
   private final StatementPreparer preparer;
@@ -38,21 +40,24 @@ public final class CursorCommands {
   private final SessionMemory memory;
 
   public CursorCommands(
-      SqlServices services,
-      MessageWriter writer,
+      MemoryPool memoryPool,
+      SpillSpace spill,
+      Clock clock,
+      ResultSink results,
       SessionTransaction transaction,
       Portals portals,
       StatementPreparer preparer,
       StatementDescriber describer,
       PlanExecutor executor) {
-    this.services = services;
-    this.writer = writer;
+    this.spill = spill;
+    this.clock = clock;
+    this.results = results;
     this.transaction = transaction;
     this.portals = portals;
     this.preparer = preparer;
     this.describer = describer;
     this.executor = executor;
-    this.memory = new SessionMemory(services.memory(), () -> executor.memoryBudget().limitBytes());
+    this.memory = new SessionMemory(memoryPool, () -> executor.memoryBudget().limitBytes());
   }
 
   public void declare(Statement.DeclareCursor cursor, Arguments arguments) {
@@ -71,16 +76,16 @@ public final class CursorCommands {
     Portal portal =
         new Portal(prepared, arguments.values(), cursor.binary() ? new short[] {1} : new short[0])
             .declared(cursor.scroll(), cursor.hold())
-            .createdAt(services.nowMicros());
+            .createdAt(clock.wallMillis() * 1000);
     portal.keep(cursorRows(portal, cursor.scroll()));
     portals.put(cursor.name(), portal);
-    writer.commandComplete("DECLARE CURSOR");
+    results.commandComplete("DECLARE CURSOR");
   }
 
   public void fetch(Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
     Portal portal = portals.find(fetch.cursor());
     if (portal == null) {
-      throw noCursor(fetch.cursor());
+      throw Portals.noCursor(fetch.cursor());
     }
     transaction.ensure();
     fetch(portal, fetch, arguments, describeRows);
@@ -93,18 +98,18 @@ public final class CursorCommands {
     if (fetch.move()) {
       long moved = rows.fetch(fetch.direction(), fetch.count(), null);
       transaction.seen();
-      writer.commandComplete("MOVE " + moved);
+      results.commandComplete("MOVE " + moved);
       return;
     }
     List<Column> columns = columns(portal);
     // What Bind says goes before the BINARY of the cursor.
     short[] formats = describeRows ? portal.resultFormats() : arguments.formats();
     if (describeRows) {
-      writer.rowDescription(ResultEncoder.withFormats(columns, formats));
+      results.rowDescription(ResultEncoder.withFormats(columns, formats));
     }
     List<SqlType> types = Each.map(columns, Column::type);
     ResultEncoder encoder =
-        new ResultEncoder(writer, executor.evaluation(List.of()), types, formats);
+        new ResultEncoder(results, executor.evaluation(List.of()), types, formats);
     BatchBuilder pending = new BatchBuilder(types);
     long fetched =
         rows.fetch(
@@ -118,7 +123,7 @@ public final class CursorCommands {
             });
     send(pending, encoder);
     transaction.seen();
-    writer.commandComplete("FETCH " + fetched);
+    results.commandComplete("FETCH " + fetched);
   }
 
   private static void send(BatchBuilder pending, ResultEncoder encoder) {
@@ -134,13 +139,13 @@ public final class CursorCommands {
   public void close(@Nullable String name) {
     if (name == null) {
       portals.closeAll();
-      writer.commandComplete("CLOSE CURSOR ALL");
+      results.commandComplete("CLOSE CURSOR ALL");
     } else {
       if (portals.find(name) == null) {
-        throw noCursor(name);
+        throw Portals.noCursor(name);
       }
       portals.close(name);
-      writer.commandComplete("CLOSE CURSOR");
+      results.commandComplete("CLOSE CURSOR");
     }
   }
 
@@ -154,7 +159,7 @@ public final class CursorCommands {
   }
 
   SpillSpace spill() {
-    return services.spill();
+    return spill;
   }
 
   CursorRows rows(Portal portal) {
@@ -197,9 +202,5 @@ public final class CursorCommands {
     transaction.seen(); // a restart of the transaction would lose the cursor
     return new CursorRows(source, transaction, plan, keeps, memory, spill())
         .counted(portal.parameters());
-  }
-
-  static SqlException noCursor(String name) {
-    return new SqlException(SqlState.INVALID_CURSOR_NAME, "cursor \"" + name + "\" does not exist");
   }
 }

@@ -10,7 +10,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.cursor;
 
 import io.massifdb.expression.collect.Each;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlfrontend.bind.query.CursorKeys;
 import java.util.Arrays;
 import java.util.List;

@@ -2,13 +2,15 @@ package io.massifdb.sqlengine.cursor;
 
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.ResultEncoder;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementView;
 import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +96,10 @@ public final class Portal {
 
   public List<@Nullable Object> parameters() {
     return parameters;
+  }
+
+  public Arguments arguments() {
+    return new Arguments(new ArrayList<>(statement.parameterTypes()), parameters, resultFormats);
   }
 
   public short[] resultFormats() {

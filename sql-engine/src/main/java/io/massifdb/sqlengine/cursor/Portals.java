@@ -31,7 +31,7 @@ public final class Portals implements CursorPositions {
   public List<@Nullable Object> key(String cursor, long tableId, String tableName) {
     Portal portal = open.get(cursor);
     if (portal == null) {
-      throw CursorCommands.noCursor(cursor);
+      throw noCursor(cursor);
     }
     if (portal.heldColumns() != null) {
       throw invalid(cursor, "is held from a previous transaction");
@@ -103,5 +103,9 @@ public final class Portals implements CursorPositions {
         reader.accept(portal);
       }
     }
+  }
+
+  static SqlException noCursor(String name) {
+    return new SqlException(SqlState.INVALID_CURSOR_NAME, "cursor \"" + name + "\" does not exist");
   }
 }

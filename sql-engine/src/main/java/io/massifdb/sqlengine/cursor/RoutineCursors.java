@@ -4,7 +4,7 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.memory.SessionMemory;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.nested.Bindings;
 import io.massifdb.sqlengine.nested.NestedStatement;
@@ -162,7 +162,7 @@ public final class RoutineCursors {
   private Portal find(String name) {
     Portal portal = portals.find(name);
     if (portal == null) {
-      throw CursorCommands.noCursor(name);
+      throw Portals.noCursor(name);
     }
     return portal;
   }

@@ -2,13 +2,17 @@ package io.massifdb.sqlengine.execution;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.bulk.BulkLoad;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.context.PartitionAccess;
+import io.massifdb.execution.context.RowIdSource;
+import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.execution.reference.ReferenceEvents;
@@ -22,6 +26,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.authorization.AccessCheck;
@@ -30,20 +35,20 @@ import io.massifdb.sqlengine.authorization.PolicyInputs;
 import io.massifdb.sqlengine.constraint.DeferredReferences;
 import io.massifdb.sqlengine.constraint.ReferentialActions;
 import io.massifdb.sqlengine.copy.BulkLoads;
+import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.record.SessionJournal;
 import io.massifdb.sqlengine.routine.SessionRoutines;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SessionEvaluation;
-import io.massifdb.sqlengine.session.SessionResources;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.trigger.SessionTriggers;
 import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.system.SystemContext;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.Map;
@@ -58,9 +63,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlanExecutor {
   private final SessionContext session;
-  private final SqlServices services;
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final RowIdSource rowIds;
+  private final MemoryPool memory;
+  private final Flows flows;
   private final SessionTransaction transaction;
-  private final SessionResources resources;
+  private final SessionView view;
   private final SessionPlans plans;
   private final InternalExecutor own;
   private final BulkLoads bulk;
@@ -72,20 +81,32 @@ public final class PlanExecutor {
 
   public PlanExecutor(
       SessionContext session,
-      SqlServices services,
+      CatalogStore catalogStore,
+      History history,
+      StatementPlanner planner,
+      RowIdSource rowIds,
+      MemoryPool memory,
+      Flows flows,
+      ClusterSettings clusterSettings,
       SessionTransaction transaction,
-      SessionResources resources,
+      SessionView view,
+      SessionPlans plans,
+      BulkLoads bulk,
       StatementRetries retries) {
     this.retries = retries;
     this.session = session;
-    this.services = services;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.rowIds = rowIds;
+    this.memory = memory;
+    this.flows = flows;
     this.transaction = transaction;
-    this.resources = resources;
-    this.plans = new SessionPlans(session, services, transaction, this::evaluation);
+    this.view = view;
+    this.plans = plans;
     this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
-    this.journal = new SessionJournal(transaction, services.settings());
-    this.policyInputs = new PolicyInputs(transaction, services.history());
-    this.bulk = new BulkLoads(session, services, transaction);
+    this.journal = new SessionJournal(transaction, clusterSettings);
+    this.policyInputs = new PolicyInputs(transaction, history);
+    this.bulk = bulk;
     this.triggers = new SessionTriggers(session, transaction, this);
   }
 
@@ -118,7 +139,11 @@ public final class PlanExecutor {
   }
 
   public SessionRoutines routines() {
-    return resources.routines();
+    return view.routines();
+  }
+
+  public SystemContext systemContext() {
+    return view.systemContext();
   }
 
   public RowSpool spool(List<SqlType> types) {
@@ -130,7 +155,7 @@ public final class PlanExecutor {
   }
 
   public EvaluationContext evaluation(List<@Nullable Object> parameters) {
-    return new SessionEvaluation(session, services, transaction, resources, parameters);
+    return view.evaluation(parameters);
   }
 
   public MemoryBudget memoryBudget() {
@@ -138,7 +163,7 @@ public final class PlanExecutor {
     long query = Long.parseLong(settings.get("query_memory_limit")) << 10;
     long operator = Long.parseLong(settings.get("work_mem")) << 10;
     // An operator has to go to disk before it, or a few of its kind, reach the query's limit.
-    return new MemoryBudget(Math.min(operator, query / 4), query, services.memory());
+    return new MemoryBudget(Math.min(operator, query / 4), query, memory);
   }
 
   /** 42501 unless the user may do what the statement does. */
@@ -148,7 +173,7 @@ public final class PlanExecutor {
 
   public void requireRights(List<Access> accesses) {
     CatalogSnapshot catalog = transaction.catalog();
-    CatalogSnapshot now = transaction.readsPast() ? services.catalog().latest() : catalog;
+    CatalogSnapshot now = transaction.readsPast() ? catalogStore.latest() : catalog;
     Rights rights = session.user().rights();
     AccessCheck.requireOwnTemporary(
         accesses, catalog, session.searchPath().temporarySchema(), rights);
@@ -322,19 +347,13 @@ public final class PlanExecutor {
             && !transaction.nesting().isNested();
     return new ExecutionContext(
         new TransactionAccess(
-            transaction.open(),
-            alone,
-            guards,
-            services.flows(),
-            usage(),
-            journal,
-            transaction.rowMoves()),
+            transaction.open(), alone, guards, flows, usage(), journal, transaction.rowMoves()),
         evaluation,
         memoryBudget(),
         session.usage().spill(),
-        services.rowIds(),
-        services.planner().systemTables(),
-        resources::systemContext,
+        rowIds,
+        planner.systemTables(),
+        view::systemContext,
         profile,
         new ReferenceEvents(triggers),
         plan == null ? EvaluationOrder.BATCHES : plan.order(),

@@ -8,7 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PortalRunner {
 
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final Attempts attempts;
   private final TransactionOpener opener;
@@ -40,14 +40,14 @@ public final class PortalRunner {
   private final Speculations speculations;
 
   public PortalRunner(
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       Attempts attempts,
       TransactionOpener opener,
       PlanExecutor executor,
       Speculations speculations) {
     this.speculations = speculations;
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.attempts = attempts;
     this.opener = opener;
@@ -87,14 +87,14 @@ public final class PortalRunner {
     if (plan.readOnly() && attempts.isAlone()) {
       transaction.readOnlyHint();
       // It never meets a conflict, so its rows need not wait for its end.
-      writer.release();
+      results.release();
     }
     if (describeRows && plan.givesRows()) {
-      writer.rowDescription(plan.columns());
+      results.rowDescription(plan.columns());
     }
     EvaluationContext evaluation = executor.evaluation(portal.parameters());
     ResultEncoder encoder =
-        new ResultEncoder(writer, evaluation, plan.types(), portal.resultFormats());
+        new ResultEncoder(results, evaluation, plan.types(), portal.resultFormats());
     if (isWrittenAtOnce(portal, plan, maxRows, evaluation, encoder)) {
       return;
     }
@@ -102,11 +102,11 @@ public final class PortalRunner {
     ResultCursor ended = portal.cursor();
     if (more) {
       transaction.seen();
-      writer.portalSuspended();
+      results.portalSuspended();
     } else {
       String tag = ended == null ? "SELECT 0" : ended.commandTag();
       portal.finish();
-      writer.commandComplete(tag);
+      results.commandComplete(tag);
     }
     if (transaction.inBlock()) {
       transaction.seen();
@@ -150,7 +150,7 @@ public final class PortalRunner {
       }
     }
     portal.finish();
-    writer.commandComplete(PlanExecutor.tagOf(plan.plan()) + " " + rows);
+    results.commandComplete(PlanExecutor.tagOf(plan.plan()) + " " + rows);
     return true;
   }
 
@@ -179,7 +179,7 @@ public final class PortalRunner {
       EvaluationContext evaluation,
       ResultEncoder encoder,
       int maxRows) {
-    long mark = writer.mark();
+    long mark = results.mark();
     boolean resumed = portal.cursor() != null; // then the client has some of its rows
 
     boolean more =
@@ -193,12 +193,12 @@ public final class PortalRunner {
                     portal.open(cursor);
                   }
                   Speculation speculation =
-                      resumed ? null : speculations.of(plan, () -> writer.mark() == mark);
+                      resumed ? null : speculations.of(plan, () -> results.mark() == mark);
                   return fetch(portal, cursor, maxRows, encoder, speculation);
                 },
-                () -> !resumed && writer.canRewind(mark),
+                () -> !resumed && results.canRewind(mark),
                 () -> {
-                  var _ = writer.rewind(mark);
+                  var _ = results.rewind(mark);
                   portal.close();
                 });
     if (more) {

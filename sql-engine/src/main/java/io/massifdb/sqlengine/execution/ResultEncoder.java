@@ -12,22 +12,22 @@ import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.BytesVector;
 import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Rows of a batch as DataRow messages, each column in text or binary form. */
 public final class ResultEncoder {
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final EvaluationContext evaluation;
   private final SqlType[] types;
   private final boolean[] binary;
 
   /** {@code formats}: none for all text, one for all columns, or one for each. */
   public ResultEncoder(
-      MessageWriter writer, EvaluationContext evaluation, List<SqlType> types, short[] formats) {
-    this.writer = writer;
+      ResultSink results, EvaluationContext evaluation, List<SqlType> types, short[] formats) {
+    this.results = results;
     this.evaluation = evaluation;
     this.types = types.toArray(new SqlType[0]);
     this.binary = new boolean[this.types.length];
@@ -76,37 +76,37 @@ public final class ResultEncoder {
   public void rows(Batch batch, int from, int to) {
     for (int i = from; i < to; i++) {
       int row = batch.row(i);
-      writer.beginRow(types.length);
+      results.beginRow(types.length);
       for (int column = 0; column < types.length; column++) {
         value(batch.column(column), row, column);
       }
-      writer.endRow();
+      results.endRow();
     }
   }
 
   private void value(Vector vector, int row, int column) {
     if (vector.isNull(row)) {
-      writer.value(null);
+      results.value(null);
     } else if (vector instanceof LongVector longs && isInteger(types[column])) {
       if (binary[column]) {
-        writer.binaryInteger(longs.getLong(row), width(types[column]));
+        results.binaryInteger(longs.getLong(row), width(types[column]));
       } else {
-        writer.decimal(longs.getLong(row));
+        results.decimal(longs.getLong(row));
       }
     } else if (vector instanceof BytesVector texts
         && isPlainText(types[column])
-        && writer.encoding().isUtf8()) {
+        && results.encoding().isUtf8()) {
       Headroom.require(texts.length(row));
-      writer.value(texts.data(), texts.start(row), texts.end(row));
+      results.value(texts.data(), texts.start(row), texts.end(row));
     } else {
       Object value = vector.get(row);
       if (value == null) {
         throw new AssertionError("not null, but no value");
       }
-      writer.value(
+      results.value(
           binary[column]
-              ? BinaryFormat.encode(value, types[column], writer.encoding())
-              : writer.encoding().encode(TextFormat.format(value, types[column], evaluation)));
+              ? BinaryFormat.encode(value, types[column], results.encoding())
+              : results.encoding().encode(TextFormat.format(value, types[column], evaluation)));
     }
   }
 

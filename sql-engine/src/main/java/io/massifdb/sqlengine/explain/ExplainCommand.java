@@ -2,11 +2,12 @@ package io.massifdb.sqlengine.explain;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionCommit;
@@ -17,8 +18,9 @@ import java.util.List;
 
 /** Runs an EXPLAIN statement and writes the lines that {@link Explainer} makes. */
 public final class ExplainCommand {
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final StatementPlanner planner;
+  private final Clock clock;
+  private final ResultSink results;
   private final TextRows rows;
   private final SessionTransaction transaction;
   private final Attempts attempts;
@@ -26,15 +28,17 @@ public final class ExplainCommand {
   private final SessionCommit commit;
 
   public ExplainCommand(
-      SqlServices services,
-      MessageWriter writer,
+      StatementPlanner planner,
+      Clock clock,
+      ResultSink results,
       TextRows rows,
       SessionTransaction transaction,
       Attempts attempts,
       PlanExecutor executor,
       SessionCommit commit) {
-    this.services = services;
-    this.writer = writer;
+    this.planner = planner;
+    this.clock = clock;
+    this.results = results;
     this.rows = rows;
     this.transaction = transaction;
     this.attempts = attempts;
@@ -47,7 +51,7 @@ public final class ExplainCommand {
       ParsedStatement parsed,
       Arguments arguments,
       boolean describeRows) {
-    Explainer explainer = new Explainer(services, executor, explain);
+    Explainer explainer = new Explainer(planner, clock, executor, explain);
 
     ParsedStatement inner =
         new ParsedStatement(
@@ -69,10 +73,10 @@ public final class ExplainCommand {
     Statement.Explain resolved =
         new Statement.Explain(inner.statement(), explain.analyze(), explain.options());
     write(
-        new Explainer(services, executor, resolved),
+        new Explainer(planner, clock, executor, resolved),
         explain,
         inner,
-        Arguments.of(portal),
+        portal.arguments(),
         describeRows);
   }
 
@@ -86,7 +90,7 @@ public final class ExplainCommand {
     List<String> lines = explainer.explain(inner, arguments, this::commitIfAlone);
     rows.describe(List.of(Explainer.column(explain)), describeRows);
     lines.forEach(rows::row);
-    writer.commandComplete("EXPLAIN");
+    results.commandComplete("EXPLAIN");
   }
 
   /** Writes leave the gateway only at the commit, so EXPLAIN ANALYZE measures the commit too. */

@@ -4,14 +4,15 @@ import io.massifdb.execution.profile.PlanProfile;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.explain.Explanation;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.trigger.TriggerTimes;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -23,7 +24,8 @@ import java.util.Map;
 
 /** EXPLAIN: checks its options, plans, runs the plan when asked to, and writes it down. */
 public final class Explainer {
-  private final SqlServices services;
+  private final StatementPlanner planner;
+  private final Clock clock;
   private final PlanExecutor executor;
   private final Statement.Explain explain;
   private final boolean json;
@@ -33,8 +35,10 @@ public final class Explainer {
   /**
    * @throws SqlException for options and statements that cannot be
    */
-  Explainer(SqlServices services, PlanExecutor executor, Statement.Explain explain) {
-    this.services = services;
+  Explainer(
+      StatementPlanner planner, Clock clock, PlanExecutor executor, Statement.Explain explain) {
+    this.planner = planner;
+    this.clock = clock;
     this.executor = executor;
     this.explain = explain;
     if (!StatementKinds.isPlanned(explain.statement())) {
@@ -110,10 +114,7 @@ public final class Explainer {
             executor.plans().visibleValues(arguments.values()),
             () ->
                 Explanation.of(
-                    plan.plan(),
-                    Planner.estimator(services.planner().statistics()),
-                    profile::run,
-                    costs));
+                    plan.plan(), Planner.estimator(planner.statistics()), profile::run, costs));
     if (json) {
       List<String> members = new ArrayList<>(triggers.json());
       times.forEach(it -> members.add('"' + it.getKey() + "\": " + millis(it)));
@@ -130,6 +131,6 @@ public final class Explainer {
   }
 
   private long nanos() {
-    return services.clock().monotonicNanos();
+    return clock.monotonicNanos();
   }
 }

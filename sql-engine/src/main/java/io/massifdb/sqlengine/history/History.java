@@ -4,9 +4,6 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.holds.Holds;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.execution.feed.ChangeFeed;
-import io.massifdb.execution.feed.FeedScope;
-import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.ChangePage;
 import io.massifdb.kvapi.ChangeQuery;
@@ -35,32 +32,27 @@ public final class History {
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
   private final Holds holds;
-  private final FeedServices feeds;
+  private final ChangeReader changes;
 
   public History(
       NodeId self,
       TransactionCoordinator transactions,
       CatalogStore catalog,
       Holds holds,
-      FeedServices feeds) {
+      ChangeReader changes) {
     this.self = self;
     this.transactions = transactions;
     this.catalog = catalog;
     this.holds = holds;
-    this.feeds = feeds;
+    this.changes = changes;
   }
 
   public ChangeReader changes() {
-    return feeds.reader();
+    return changes;
   }
 
   public Holds holds() {
     return holds;
-  }
-
-  /** The transactions that commit after {@code after}. Close it. */
-  public ChangeFeed feed(FeedScope scope, Timestamp after) {
-    return new ChangeFeed(feeds, scope, after);
   }
 
   /**

@@ -10,7 +10,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.txnlayer.Transaction;
@@ -22,7 +23,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// Carries DDL on roles over to large objects, which lie outside the catalog.
-public record LargeObjectOwners(SqlServices services, SessionTransaction transaction) {
+public record LargeObjectOwners(
+    History history, ClusterSettings settings, SessionTransaction transaction) {
   /// @param context before the statement
   public void follow(Statement statement, DdlContext context, CatalogSnapshot after) {
     if (statement instanceof Statement.Owned owned) {
@@ -90,7 +92,7 @@ public record LargeObjectOwners(SqlServices services, SessionTransaction transac
 
   private LargeObjectEntry owned(LargeObjectEntry entry, String role, CatalogSnapshot catalog) {
     return LargeObjectEntry.of(
-        entry.length(), role, catalog, services.settings().isActive(FormatFeature.OWNERS_BY_ID));
+        entry.length(), role, catalog, settings.isActive(FormatFeature.OWNERS_BY_ID));
   }
 
   /// A transaction without writes reads through a snapshot, so that the writers of other roles'
@@ -98,7 +100,7 @@ public record LargeObjectOwners(SqlServices services, SessionTransaction transac
   private Map<Long, LargeObjectEntry> find(long databaseId, Predicate<LargeObjectEntry> wanted) {
     Transaction own = transaction.open();
     own.beginStatement();
-    Transaction snapshot = own.hasWrites() ? null : services.history().readAt(own.readTimestamp());
+    Transaction snapshot = own.hasWrites() ? null : history.readAt(own.readTimestamp());
     Map<Long, LargeObjectEntry> found = new TreeMap<>();
     try {
       new StoredLargeObjects(snapshot == null ? own : snapshot, databaseId)

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.largeobject;
 
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.LargeObjectEntry;
 import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.SqlException;
@@ -10,9 +11,10 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.session.SessionUser;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.txnlayer.Transaction;
@@ -35,7 +37,9 @@ public final class SessionLargeObjects implements LargeObjects {
   private final SessionTransaction current;
   private final SessionUser user;
   private final long databaseId;
-  private final SqlServices services;
+  private final CatalogStore catalog;
+  private final History history;
+  private final ClusterSettings settings;
   private final Map<Long, Descriptor> descriptors = new TreeMap<>();
 
   /** The transaction whose descriptors they are. */
@@ -53,20 +57,27 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   public SessionLargeObjects(
-      SessionTransaction current, SessionUser user, long databaseId, SqlServices services) {
+      SessionTransaction current,
+      SessionUser user,
+      long databaseId,
+      CatalogStore catalog,
+      History history,
+      ClusterSettings settings) {
     this.current = current;
     this.user = user;
     this.databaseId = databaseId;
-    this.services = services;
+    this.catalog = catalog;
+    this.history = history;
+    this.settings = settings;
   }
 
   @Override
   public long create(long oid) {
     user.requireRole(current.catalog());
-    long chosen = oid == 0 ? services.catalog().newId() : oid;
+    long chosen = oid == 0 ? catalog.newId() : oid;
     // A user or a restore may have taken numbers that this node still has in stock.
     while (oid == 0 && entry(chosen) != null) {
-      chosen = services.catalog().newId();
+      chosen = catalog.newId();
     }
     if (oid != 0 && entry(chosen) != null) {
       throw new SqlException(
@@ -240,7 +251,7 @@ public final class SessionLargeObjects implements LargeObjects {
 
   private LargeObjectEntry owned(long length, String owner) {
     return LargeObjectEntry.of(
-        length, owner, current.catalog(), services.settings().isActive(FormatFeature.OWNERS_BY_ID));
+        length, owner, current.catalog(), settings.isActive(FormatFeature.OWNERS_BY_ID));
   }
 
   /** All of the database, in the order of their numbers. */
@@ -295,8 +306,7 @@ public final class SessionLargeObjects implements LargeObjects {
     LargeObjectEntry byId =
         LargeObjectEntry.of(0, then.owner(current.catalog()), current.catalog(), true);
     Authorizer.checkLargeObject(rights, oid, byId.owner(rights.catalog()));
-    services
-        .history()
+    history
         .lastWrite(LargeObjectKeys.entry(databaseId, oid), current.open().readTimestamp())
         .map(change -> LargeObjectEntry.decode(Objects.requireNonNull(change.value())))
         .ifPresent(last -> Authorizer.checkLargeObject(rights, oid, last.owner(rights.catalog())));

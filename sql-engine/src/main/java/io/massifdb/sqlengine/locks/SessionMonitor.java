@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.locks;
 
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.systemcatalog.state.Activity;
 import java.util.List;
@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionMonitor implements Activity {
   private final ClusterBackends backends;
-  private final MessageWriter writer;
+  private final ResultSink results;
   private @Nullable LockGraph graph;
   private boolean hasHeldLocks;
   private @Nullable String gaps;
 
-  public SessionMonitor(ClusterBackends backends, MessageWriter writer) {
+  public SessionMonitor(ClusterBackends backends, ResultSink results) {
     this.backends = backends;
-    this.writer = writer;
+    this.results = results;
   }
 
   public void statementEnded() {
@@ -30,7 +30,7 @@ public final class SessionMonitor implements Activity {
 
   public void warnIncomplete(String view, @Nullable String missing) {
     if (missing != null) {
-      writer.notice("WARNING", "01000", view + " is incomplete: " + missing);
+      results.notice("WARNING", "01000", view + " is incomplete: " + missing);
     }
   }
 

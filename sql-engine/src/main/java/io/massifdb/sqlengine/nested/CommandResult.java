@@ -4,7 +4,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.pgwire.DivertedResult;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

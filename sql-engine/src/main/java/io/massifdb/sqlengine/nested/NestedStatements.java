@@ -3,8 +3,10 @@ package io.massifdb.sqlengine.nested;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.DivertedResult;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
@@ -12,6 +14,7 @@ import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.context.Variables;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class NestedStatements {
   private static final int DEPTH_MAX = 2_000;
 
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final Attempts attempts;
@@ -56,12 +60,12 @@ public final class NestedStatements {
   }
 
   public NestedStatements(
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       PlanExecutor executor,
       Attempts attempts,
       Commands commands) {
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.executor = executor;
     this.attempts = attempts;
@@ -169,7 +173,7 @@ public final class NestedStatements {
 
   /** Runs any statement, in a call of {@link #within}. */
   public Outcome run(NestedStatement statement, Bindings bindings, RowSink sink) {
-    statement.parsed().ignored().forEach(writer::ignored);
+    statement.parsed().ignored().forEach(results::ignored);
     if (!Objects.requireNonNull(current).readOnly) {
       transaction.statementBegins();
     }
@@ -242,7 +246,7 @@ public final class NestedStatements {
                 new ArrayList<>(bindings.types()), new ArrayList<>(bindings.values()), new short[0])
             : Arguments.NONE;
     CommandResult result = new CommandResult();
-    DivertedResult before = writer.divert(result);
+    DivertedResult before = results.divert(result);
     try {
       executor
           .plans()
@@ -253,7 +257,7 @@ public final class NestedStatements {
                 return result;
               });
     } finally {
-      writer.divert(before);
+      results.divert(before);
     }
     return result.deliver(sink, executor.evaluation(List.of()));
   }
@@ -268,5 +272,16 @@ public final class NestedStatements {
   private static SqlException notVolatile(String command) {
     return new SqlException(
         SqlState.FEATURE_NOT_SUPPORTED, command + " is not allowed in a non-volatile function");
+  }
+
+  /// Runs a read-only query for a built-in function.
+  public void query(String sql, BiConsumer<List<SqlType>, @Nullable Object[]> rows) {
+    NestedStatement query = prepare(SqlParser.parseOne(sql));
+    RowSink sink =
+        (columns, row) -> {
+          rows.accept(Each.map(columns, it -> it.type().base()), row);
+          return true;
+        };
+    var _ = within(true, () -> run(query, Bindings.of(List.of(), List.of()), sink));
   }
 }

@@ -1,9 +1,8 @@
 package io.massifdb.sqlengine.notification;
 
 import io.massifdb.expression.call.Notifications;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.notification.NotificationRequests.Request;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementErrors;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -38,9 +37,13 @@ public final class SessionNotifications implements Notifications, NotificationHu
   private volatile Runnable onArrival = () -> {};
 
   public SessionNotifications(
-      SqlServices services, SessionTransaction transaction, long databaseId, int processId) {
-    this.hub = services.notifications();
-    this.coordinator = services.transactions();
+      TransactionCoordinator transactions,
+      NotificationHub hub,
+      SessionTransaction transaction,
+      long databaseId,
+      int processId) {
+    this.hub = hub;
+    this.coordinator = transactions;
     this.transaction = transaction;
     this.databaseId = databaseId;
     this.processId = processId;
@@ -182,17 +185,17 @@ public final class SessionNotifications implements Notifications, NotificationHu
   }
 
   /** Tells the client what has come on its channels. */
-  public void deliver(MessageWriter writer) {
+  public void deliver(ResultSink results) {
     long dropped = arrived.takeDropped();
     if (dropped > 0) {
-      writer.notice(
+      results.notice(
           "WARNING",
           "54000",
           dropped + " notifications were dropped because this session did not take them in time");
     }
     for (Notification next = arrived.poll(); next != null; next = arrived.poll()) {
       if (channels.contains(next.channel())) {
-        writer.notification(next.processId(), next.channel(), next.payload());
+        results.notification(next.processId(), next.channel(), next.payload());
       }
     }
   }

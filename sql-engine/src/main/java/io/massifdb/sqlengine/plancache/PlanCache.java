@@ -7,7 +7,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.PlannerSettings;
 import java.util.List;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import io.massifdb.execution.operator.PlanParts;
 import io.massifdb.execution.write.fastpath.PointWrite;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.effects.EvaluationOrder;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.bind.result.Access;

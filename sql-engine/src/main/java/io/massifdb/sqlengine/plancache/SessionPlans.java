@@ -10,19 +10,21 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.execution.context.PartitionAccess;
+import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Technique;
 import io.massifdb.planner.peek.RunValues;
 import io.massifdb.planner.plan.OlderNodes;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -51,7 +53,11 @@ public final class SessionPlans {
   private static final String FORCE_CUSTOM = "force_custom_plan";
 
   private final SessionContext session;
-  private final SqlServices services;
+  private final StatementPlanner statementPlanner;
+  private final PlanCache planCache;
+  private final Flows flows;
+  private final ClusterSettings clusterSettings;
+  private final Clock clock;
   private final SessionTransaction transaction;
   private final Function<List<@Nullable Object>, EvaluationContext> evaluations;
   private PlannerSettings limits = PlannerSettings.DEFAULT;
@@ -64,12 +70,20 @@ public final class SessionPlans {
 
   public SessionPlans(
       SessionContext session,
-      SqlServices services,
+      StatementPlanner statementPlanner,
+      PlanCache planCache,
+      Flows flows,
+      ClusterSettings clusterSettings,
+      Clock clock,
       SessionTransaction transaction,
       Function<List<@Nullable Object>, EvaluationContext> evaluations) {
     this.evaluations = evaluations;
     this.session = session;
-    this.services = services;
+    this.statementPlanner = statementPlanner;
+    this.planCache = planCache;
+    this.flows = flows;
+    this.clusterSettings = clusterSettings;
+    this.clock = clock;
     this.transaction = transaction;
   }
 
@@ -140,7 +154,7 @@ public final class SessionPlans {
                     transaction.catalog(),
                     values,
                     () -> planner.apply(values),
-                    () -> services.plans().reweigh(key.of(generic)));
+                    () -> planCache.reweigh(key.of(generic)));
     // A read-only transaction must refuse FOR UPDATE even if the values leave no row to lock.
     return chosen.readOnly() == generic.readOnly() ? chosen : generic;
   }
@@ -240,7 +254,7 @@ public final class SessionPlans {
 
   private PlannedStatement cached(
       PlanCache.Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
-    return sharesPlans() ? services.plans().get(key, catalog, planner) : planner.get();
+    return sharesPlans() ? planCache.get(key, catalog, planner) : planner.get();
   }
 
   private boolean sharesPlans() {
@@ -380,7 +394,7 @@ public final class SessionPlans {
    * #admitted}.
    */
   public @Nullable PlannedStatement ofShape(Fingerprint shape) {
-    return services.plans().ofShape(key(shape), transaction.catalog());
+    return planCache.ofShape(key(shape), transaction.catalog());
   }
 
   /** Chooses the plan for one run and takes its locks. Null if the plan is outdated then. */
@@ -401,13 +415,11 @@ public final class SessionPlans {
   public void learn(Fingerprint shape, PlannedStatement plan) {
     CatalogSnapshot catalog = transaction.catalog();
     PlanCache.Key key = key(shape);
-    services
-        .plans()
-        .learnShape(
-            key,
-            Each.map(shape.literals(), Fingerprint.Literal::text).hashCode(),
-            plan,
-            () -> plan(key, catalog));
+    planCache.learnShape(
+        key,
+        Each.map(shape.literals(), Fingerprint.Literal::text).hashCode(),
+        plan,
+        () -> plan(key, catalog));
   }
 
   private PlanCache.Key key(Fingerprint shape) {
@@ -441,12 +453,12 @@ public final class SessionPlans {
   }
 
   public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
-    return services.planner().indexedLayout(table, catalog);
+    return statementPlanner.indexedLayout(table, catalog);
   }
 
   private PlannerSettings limits() {
     SessionSettings settings = session.settings();
-    int machines = services.flows().machines();
+    int machines = flows.machines();
     if (limitsVersion != settings.version() || limits.machines() != machines) {
       limits = limitsOf(settings, machines);
       limitsVersion = settings.version();
@@ -502,32 +514,30 @@ public final class SessionPlans {
     unfinished = dependencies;
     Variables names =
         variables.equals(Variables.NONE) ? variables : new RecordedVariables(variables);
-    long started = services.clock().monotonicNanos();
+    long started = clock.monotonicNanos();
     ScopedValue.CallableOp<PlannedStatement, RuntimeException> planning =
         () ->
-            services
-                .planner()
-                .plan(
-                    parsed,
-                    catalog,
-                    key.databaseId(),
-                    key.searchPath(),
-                    key.parameterTypes(),
-                    key.settings(),
-                    rightsOf(key.viewer()),
-                    given,
-                    names,
-                    dependencies,
-                    values);
+            statementPlanner.plan(
+                parsed,
+                catalog,
+                key.databaseId(),
+                key.searchPath(),
+                key.parameterTypes(),
+                key.settings(),
+                rightsOf(key.viewer()),
+                given,
+                names,
+                dependencies,
+                values);
     PlannedStatement plan =
-        services.settings().isActive(FormatFeature.newest())
+        clusterSettings.isActive(FormatFeature.newest())
             ? planning.call()
-            : OlderNodes.during(services.settings()::isActive, planning);
+            : OlderNodes.during(clusterSettings::isActive, planning);
     unfinished = null;
     if (names instanceof RecordedVariables recorded) {
       recorded.endRecording();
     }
-    long spent = services.clock().monotonicNanos() - started;
+    long spent = clock.monotonicNanos() - started;
     session.statement().planned(spent);
     session.usage().planned(key.sql(), spent);
     // DDL plans under catalogs that are half changed, and cannot do that again.

@@ -16,7 +16,7 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.trace.Span;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.planner.Planner;
 import io.massifdb.planner.PlannerSettings;
 import io.massifdb.planner.Statistics;

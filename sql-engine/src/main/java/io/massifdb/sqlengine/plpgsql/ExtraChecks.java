@@ -43,7 +43,7 @@ record ExtraChecks(Surroundings runtime) {
     if (setting.equals("extra_errors")) {
       throw problem.apply(setting);
     }
-    runtime.writer().notice("WARNING", problem.apply(setting));
+    runtime.results().notice("WARNING", problem.apply(setting));
   }
 
   /** The one that names the check; null if neither does. */

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.plpgsql;
 
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.nested.RowSink;
 import java.util.Arrays;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.cursor.RoutineCursors;
 import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.nested.RowSink;

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.session.RunningStatement;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,24 +15,24 @@ import org.jspecify.annotations.Nullable;
 final class Notices {
   private static final long HOLD_NANOS = 1_000_000_000;
 
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final RunningStatement statement;
   private final Clock clock;
   private boolean atOnce;
 
-  Notices(MessageWriter writer, RunningStatement statement, Clock clock) {
-    this.writer = writer;
+  Notices(ResultSink results, RunningStatement statement, Clock clock) {
+    this.results = results;
     this.statement = statement;
     this.clock = clock;
   }
 
   void raise(String severity, SqlException report) {
-    writer.notice(severity, report, areDue());
+    results.notice(severity, report, areDue());
   }
 
   void sendIfDue() {
-    if (writer.holdsNotices() && areDue()) {
-      writer.sendNoticesAhead();
+    if (results.holdsNotices() && areDue()) {
+      results.sendNoticesAhead();
     }
   }
 

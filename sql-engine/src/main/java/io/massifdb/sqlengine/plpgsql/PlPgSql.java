@@ -4,7 +4,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.cursor.RoutineCursors;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.nested.NestedStatements;
@@ -31,7 +31,7 @@ public final class PlPgSql implements Language {
 
   public PlPgSql(
       SessionContext session,
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       PlanExecutor executor,
       NestedStatements nested,
@@ -40,13 +40,13 @@ public final class PlPgSql implements Language {
     this.runtime =
         new Surroundings(
             session,
-            writer,
+            results,
             transaction,
             executor,
             nested,
             cursors,
             new Conversions(),
-            new Notices(writer, session.statement(), clock));
+            new Notices(results, session.statement(), clock));
   }
 
   @Override
@@ -68,7 +68,7 @@ public final class PlPgSql implements Language {
         runtime.transaction().nesting().isNested()
             ? call.get()
             : runtime.notices().<@Nullable Datum>atOnceDuring(call);
-    runtime.writer().commandComplete("DO");
+    runtime.results().commandComplete("DO");
     if (!runtime.transaction().nesting().isNested() && runtime.transaction().inBlock()) {
       runtime.transaction().seen();
     }

@@ -11,10 +11,11 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.routine.CompiledRoutine;
 import io.massifdb.sqlengine.routine.RoutineInstance;
+import io.massifdb.sqlengine.routine.TriggerFunction;
 import io.massifdb.sqlfrontend.plpgsql.Headings;
 import io.massifdb.sqlfrontend.plpgsql.Program;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A function or procedure in PL/pgSQL, for one combination of its polymorphic types. */
-public final class PlRoutine implements CompiledRoutine {
+public final class PlRoutine implements CompiledRoutine, TriggerFunction {
   private final PlPgSql language;
   private final RoutineInstance instance;
   private final RoutineDescriptor routine;
@@ -116,6 +117,7 @@ public final class PlRoutine implements CompiledRoutine {
   }
 
   /** Runs a trigger function, and returns its row. */
+  @Override
   public @Nullable RecordValue fire(TriggerCall call) {
     return language.<@Nullable RecordValue>call(
         body,

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.plpgsql;
 
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.nested.Bindings;
 import io.massifdb.sqlengine.nested.NestedStatement;
 import io.massifdb.sqlengine.nested.NestedStatements;

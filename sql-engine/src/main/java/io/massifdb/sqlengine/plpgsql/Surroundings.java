@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.plpgsql;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
 import io.massifdb.sqlengine.cursor.RoutineCursors;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** What the programs of one session work with. */
 record Surroundings(
     SessionContext session,
-    MessageWriter writer,
+    ResultSink results,
     SessionTransaction transaction,
     PlanExecutor executor,
     NestedStatements nested,

@@ -3,9 +3,7 @@ package io.massifdb.sqlengine.prepared;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record Arguments(
     List<@Nullable SqlType> types, List<@Nullable Object> values, short[] formats) {
   public static final Arguments NONE = new Arguments(List.of(), List.of(), new short[0]);
-
-  public static Arguments of(Portal portal) {
-    return new Arguments(
-        new ArrayList<>(portal.statement().parameterTypes()),
-        portal.parameters(),
-        portal.resultFormats());
-  }
 
   /** 42P02 unless the statement has a value for each of its parameters. */
   public void requireFor(ParsedStatement statement) {

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.Upcoming;
@@ -12,7 +13,6 @@ import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.session.SessionState;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.session.StatementRunner;
 import io.massifdb.sqlengine.transaction.RetryUndo;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExtendedQueries {
   private static final long NOWHERE = -1;
 
-  private final SqlServices services;
+  private final Clock clock;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementRunner runner;
@@ -49,7 +49,7 @@ public final class ExtendedQueries {
   private long uncheckedFrom = NOWHERE;
 
   public ExtendedQueries(
-      SqlServices services,
+      Clock clock,
       MessageWriter writer,
       SessionTransaction transaction,
       StatementRunner runner,
@@ -63,7 +63,7 @@ public final class ExtendedQueries {
       Portals portals,
       SessionState state) {
 
-    this.services = services;
+    this.clock = clock;
     this.writer = writer;
     this.transaction = transaction;
     this.runner = runner;
@@ -122,7 +122,7 @@ public final class ExtendedQueries {
     portals.put(
         message.portal(),
         new Portal(statement, values, message.resultFormats())
-            .createdAt(services.nowMicros())
+            .createdAt(clock.wallMillis() * 1000)
             .boundFrom(message.parameters()));
   }
 

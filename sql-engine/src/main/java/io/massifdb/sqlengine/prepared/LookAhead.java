@@ -5,7 +5,7 @@ import io.massifdb.execution.write.fastpath.PipelinedPlans;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.FrontendMessage;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.Upcoming;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class LookAhead {
   private static final int KEYS_MAX = 256;
 
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final Map<String, PreparedStatement> statements;
@@ -49,12 +49,12 @@ final class LookAhead {
    * @param preparer prepares without any effect; gives null if the statement is no query or DML
    */
   LookAhead(
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       PlanExecutor executor,
       Map<String, PreparedStatement> statements,
       Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer) {
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.executor = executor;
     this.statements = statements;
@@ -173,7 +173,7 @@ final class LookAhead {
             bind.parameters(),
             bind.parameterFormats(),
             statement.withCurrentTypes(executor.plans()).parameterTypes(),
-            writer.encoding(),
+            results.encoding(),
             executor.evaluation(List.of())),
         reads);
   }

@@ -2,18 +2,18 @@ package io.massifdb.sqlengine.prepared;
 
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.session.SessionState;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /** PREPARE, EXECUTE and DEALLOCATE. */
 public final class PreparedCommands {
   private final SessionContext session;
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final CatalogStore catalog;
+  private final ResultSink results;
   private final TextRows rows;
   private final SessionTransaction transaction;
   private final Map<String, PreparedStatement> statements;
@@ -43,8 +43,8 @@ public final class PreparedCommands {
 
   public PreparedCommands(
       SessionContext session,
-      SqlServices services,
-      MessageWriter writer,
+      CatalogStore catalog,
+      ResultSink results,
       TextRows rows,
       SessionTransaction transaction,
       Map<String, PreparedStatement> statements,
@@ -54,8 +54,8 @@ public final class PreparedCommands {
       PlanExecutor executor,
       PortalRunner portalRunner) {
     this.session = session;
-    this.services = services;
-    this.writer = writer;
+    this.catalog = catalog;
+    this.results = results;
     this.rows = rows;
     this.transaction = transaction;
     this.statements = statements;
@@ -79,15 +79,14 @@ public final class PreparedCommands {
       // As in PostgreSQL, this fixes the snapshot, and with it the partitions that are seen.
       var _ = transaction.open().readTimestamp();
     }
-    writer.commandComplete("PREPARE");
+    results.commandComplete("PREPARE");
   }
 
   /** Looks up a type that the parser knows only by name. */
   private SqlType resolve(SqlType type) {
     return CatalogTypes.resolve(
         type,
-        new SearchOrder(
-            services.catalog().latest(), session.databaseId(), session.searchPath().all()),
+        new SearchOrder(catalog.latest(), session.databaseId(), session.searchPath().all()),
         session.user().rights());
   }
 
@@ -100,7 +99,7 @@ public final class PreparedCommands {
     PreparedStatement prepared = named(execute);
     ParsedStatement parsed = prepared.parsed();
     if (parsed == null) {
-      writer.emptyQueryResponse();
+      results.emptyQueryResponse();
       return null;
     }
     List<@Nullable Object> values = values(execute, prepared);
@@ -134,12 +133,12 @@ public final class PreparedCommands {
   public void deallocate(@Nullable String name) {
     if (name == null) {
       statements.keySet().removeIf(it -> !it.isEmpty());
-      writer.commandComplete("DEALLOCATE ALL");
+      results.commandComplete("DEALLOCATE ALL");
     } else {
       if (statements.remove(name) == null) {
         throw noStatement(name);
       }
-      writer.commandComplete("DEALLOCATE");
+      results.commandComplete("DEALLOCATE");
     }
   }
 

@@ -4,7 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.ArrayList;

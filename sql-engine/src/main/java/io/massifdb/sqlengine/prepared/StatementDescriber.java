@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.prepared;
 
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
-import io.massifdb.sqlengine.backup.JobCommands;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.sqlengine.backup.BackupStatements;
 import io.massifdb.sqlengine.constraint.CheckTableCommand;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.cursor.Portals;
@@ -24,19 +24,22 @@ import java.util.Objects;
 
 /** Finds the columns of a prepared statement's result, and answers Describe. */
 public final class StatementDescriber {
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final TransactionOpener opener;
   private final SessionPlans plans;
   private final Map<String, PreparedStatement> statements;
   private final Portals portals;
+  private final BackupStatements backups;
 
   public StatementDescriber(
-      MessageWriter writer,
+      ResultSink results,
       TransactionOpener opener,
       SessionPlans plans,
       Map<String, PreparedStatement> statements,
-      Portals portals) {
-    this.writer = writer;
+      Portals portals,
+      BackupStatements backups) {
+    this.backups = backups;
+    this.results = results;
     this.opener = opener;
     this.plans = plans;
     this.statements = statements;
@@ -49,9 +52,9 @@ public final class StatementDescriber {
     ParsedStatement parsed = statement.parsed();
     boolean query = parsed != null && parsed.statement() instanceof Statement.Query;
     if (columns.isEmpty() && !query) {
-      writer.noData();
+      results.noData();
     } else {
-      writer.rowDescription(ResultEncoder.withFormats(columns, formats));
+      results.rowDescription(ResultEncoder.withFormats(columns, formats));
     }
   }
 
@@ -78,7 +81,7 @@ public final class StatementDescriber {
     return switch (statement) {
       case Statement.Show(String name) when name.equals("jobs") -> ShowJobsCommand.columns();
       case Statement.Show(String name) -> SettingCommands.columns(name);
-      case Statement.JobStatement job -> JobCommands.columns(job);
+      case Statement.JobStatement job -> backups.columns(job);
       case Statement.ClusterSettingStatement.Show show -> ClusterSettingCommands.columns(show);
       case Statement.CheckTable _ -> CheckTableCommand.columns();
       case Statement.Explain explain -> List.of(Explainer.column(explain));

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.prepared;
 
 import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
@@ -10,7 +11,6 @@ import io.massifdb.sqlengine.explain.ExplainText;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.routine.CallCommand;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementKinds;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.transaction.TransactionOpener;
@@ -23,19 +23,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Parses and plans a statement for later, and so finds the types of its parameters. */
 public final class StatementPreparer {
-  private final SqlServices services;
+  private final CatalogStore catalog;
   private final long databaseId;
   private final StatementLifecycle lifecycle;
   private final TransactionOpener opener;
   private final SessionPlans plans;
 
   public StatementPreparer(
-      SqlServices services,
+      CatalogStore catalog,
       long databaseId,
       StatementLifecycle lifecycle,
       TransactionOpener opener,
       SessionPlans plans) {
-    this.services = services;
+    this.catalog = catalog;
     this.databaseId = databaseId;
     this.lifecycle = lifecycle;
     this.opener = opener;
@@ -79,7 +79,7 @@ public final class StatementPreparer {
   /** Null when there is none: then the statement says which type it is. */
   private @Nullable SqlType type(int oid) {
     SqlType type = SqlType.fromOid(oid, -1);
-    return type == null ? CatalogTypes.byOid(oid, services.catalog().latest(), databaseId) : type;
+    return type == null ? CatalogTypes.byOid(oid, catalog.latest(), databaseId) : type;
   }
 
   public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
@@ -18,7 +19,7 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.Expr;
 import org.jspecify.annotations.Nullable;
@@ -29,20 +30,22 @@ public final class ReplicationDdl {
   private ReplicationDdl() {}
 
   /** Refuses what older nodes could not read, and row filters that may give changing answers. */
-  public static void check(CatalogSnapshot before, CatalogSnapshot after, SqlServices services) {
+  public static void check(
+      CatalogSnapshot before,
+      CatalogSnapshot after,
+      StatementPlanner planner,
+      ClusterVersion version) {
     for (DescriptorChange change : after.changesSince(before)) {
       String feature =
-          services.version().isActive(FormatFeature.CHANGE_STREAMS)
-              ? null
-              : newFeature(change.after());
+          version.isActive(FormatFeature.CHANGE_STREAMS) ? null : newFeature(change.after());
       if (feature != null) {
-        services.version().require(FormatFeature.CHANGE_STREAMS, feature);
+        version.require(FormatFeature.CHANGE_STREAMS, feature);
       }
       if (change.after() instanceof TableDescriptor table) {
         for (TableReplication.Membership each : table.properties().replication().memberships()) {
           String filter = each.filterSql();
           if (filter != null) {
-            requireImmutable(services.planner().rowFilter(filter, table, after));
+            requireImmutable(planner.rowFilter(filter, table, after));
           }
         }
       }

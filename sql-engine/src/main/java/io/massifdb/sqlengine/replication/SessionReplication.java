@@ -9,14 +9,17 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.replication.decode.Decoder;
 import io.massifdb.sqlengine.replication.decode.Spool;
 import io.massifdb.sqlengine.replication.pgoutput.Messages;
 import io.massifdb.sqlengine.replication.pgoutput.OutputOptions;
+import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
 import io.massifdb.sqlengine.replication.slot.SlotLease;
+import io.massifdb.sqlengine.session.ChangeStreams;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -31,11 +34,11 @@ import java.util.function.Supplier;
  * replication connection. It checks the privilege and owns the session's temporary slots. What it
  * does to a slot is not transactional. Confined to the session's thread.
  */
-public final class SessionReplication implements SlotAccess, AutoCloseable {
+public final class SessionReplication implements ChangeStreams.Replication {
   public static final String PLUGIN = "pgoutput";
 
   private final SessionContext session;
-  private final SqlServices services;
+  private final StreamServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final int processId;
@@ -48,7 +51,7 @@ public final class SessionReplication implements SlotAccess, AutoCloseable {
    */
   public SessionReplication(
       SessionContext session,
-      SqlServices services,
+      StreamServices services,
       MessageWriter writer,
       SessionTransaction transaction,
       int processId,
@@ -154,7 +157,7 @@ public final class SessionReplication implements SlotAccess, AutoCloseable {
   @Override
   public Iterator<RecordValue> changes(
       String slot, long uptoLsn, long uptoRows, Map<String, String> given, boolean consume) {
-    ChangeRows rows = new ChangeRows(new Spool(services.spill()), uptoLsn, uptoRows);
+    ChangeRows rows = new ChangeRows(new Spool(services.feeds().spill()), uptoLsn, uptoRows);
     results.add(rows.spool());
     use(
         slot,
@@ -251,5 +254,10 @@ public final class SessionReplication implements SlotAccess, AutoCloseable {
   private void closeResults() {
     results.forEach(Spool::close);
     results.clear();
+  }
+
+  @Override
+  public ChangeStreams.Commands commands(StatementLifecycle lifecycle, StreamingClient client) {
+    return new ReplicationCommands(session, services, writer, transaction, lifecycle, this, client);
   }
 }

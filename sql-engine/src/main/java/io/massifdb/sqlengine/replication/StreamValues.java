@@ -6,7 +6,6 @@ import io.massifdb.expression.call.TextStyle;
 import io.massifdb.expression.datetime.TimeZoneSetting;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.systemcatalog.function.CatalogFunctionImplementations;
 import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.state.SystemState;
@@ -21,9 +20,9 @@ final class StreamValues implements EvaluationContext {
   private final TextStyle style;
   private final long databaseId;
   private final String user;
-  private final SqlServices services;
+  private final StreamServices services;
 
-  StreamValues(SessionContext session, SqlServices services) {
+  StreamValues(SessionContext session, StreamServices services) {
     this.zone = TimeZoneSetting.parse(session.settings().get("TimeZone")).zone();
     this.style = session.settings().textStyle();
     this.databaseId = session.databaseId();

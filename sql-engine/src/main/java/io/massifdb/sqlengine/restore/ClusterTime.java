@@ -3,7 +3,8 @@ package io.massifdb.sqlengine.restore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
 
 /**
@@ -18,17 +19,17 @@ public final class ClusterTime {
    * The oracle's millisecond, once it is over. So all that was acknowledged before the call lies at
    * or before it, and all that begins after the call lies after it.
    */
-  public static long micros(SqlServices services) {
-    long millis = services.transactions().now().millis();
+  public static long micros(TransactionCoordinator transactions, Clock clock) {
+    long millis = transactions.now().millis();
     do {
       Work.checkpoint();
       try {
-        services.clock().sleep(PAUSE);
+        clock.sleep(PAUSE);
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
         throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
       }
-    } while (services.transactions().now().millis() == millis);
+    } while (transactions.now().millis() == millis);
     return millis * 1000;
   }
 }

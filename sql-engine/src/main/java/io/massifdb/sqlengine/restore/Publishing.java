@@ -23,7 +23,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Keys;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.sqlengine.session.StatementErrors;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
@@ -43,11 +43,11 @@ import java.util.function.Consumer;
 final class Publishing {
   private static final int ATTEMPTS_MAX = 50;
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final Selection selection;
   private final IdMap ids;
 
-  Publishing(SqlServices services, Selection selection, IdMap ids) {
+  Publishing(BackupServices services, Selection selection, IdMap ids) {
     this.services = services;
     this.selection = selection;
     this.ids = ids;
@@ -146,7 +146,7 @@ final class Publishing {
   }
 
   /** Hands what lies under an id to the removal of dropped data. */
-  static void drop(SqlServices services, Transaction writer, long storageId) {
+  static void drop(BackupServices services, Transaction writer, long storageId) {
     writer.put(
         DroppedKeys.of(KeyCodec.tablePrefix(storageId), services.settings()::isActive),
         new byte[0],

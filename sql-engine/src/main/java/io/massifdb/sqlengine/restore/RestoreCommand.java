@@ -32,12 +32,11 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.Destination;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.sqlengine.backup.JobArguments;
 import io.massifdb.sqlengine.backup.JobRows;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlfrontend.tree.BackupTargets;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.TextArgument;
@@ -72,7 +71,7 @@ public final class RestoreCommand {
   private static final int NAME_BYTES_MAX = 63;
 
   private final SessionContext session;
-  private final SqlServices services;
+  private final BackupServices services;
   private final Statement.Restore statement;
   private final JobArguments arguments;
 
@@ -83,7 +82,7 @@ public final class RestoreCommand {
 
   public RestoreCommand(
       SessionContext session,
-      SqlServices services,
+      BackupServices services,
       Statement.Restore statement,
       JobArguments arguments) {
     this.session = session;
@@ -95,10 +94,10 @@ public final class RestoreCommand {
   /**
    * @param await returns a job when it has succeeded
    */
-  public void run(MessageWriter writer, JobRows rows, UnaryOperator<Job> await) {
+  public void run(JobRows rows, UnaryOperator<Job> await) {
     boolean detached = arguments.flag(statement.options(), DETACHED, false);
     Planned planned = plan();
-    planned.remarks().forEach(it -> writer.notice("WARNING", SqlState.WARNING.code(), it));
+    planned.remarks().forEach(rows::warn);
     Job started = services.jobs().start(planned.definition());
     Job job = detached ? started : await.apply(started);
     JobProgress progress = job.progress();

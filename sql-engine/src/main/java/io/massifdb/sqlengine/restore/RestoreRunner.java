@@ -28,7 +28,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.planner.statistics.TableStatistics;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
@@ -49,7 +49,8 @@ import java.util.TreeMap;
  * the commit can be repeated. Checks and pieces are checkpointed one by one.
  */
 public final class RestoreRunner implements JobRunner {
-  private final SqlServices services;
+  private final BackupServices services;
+  private final RestoreServices restore;
   private final Destinations destinations;
   private final Scheduler scheduler;
   private final NodeId self;
@@ -57,12 +58,13 @@ public final class RestoreRunner implements JobRunner {
 
   /** From now on the node also takes tasks of the restores that run elsewhere. */
   public RestoreRunner(
-      SqlServices services, RangeScatter scatter, Scheduler scheduler, NodeId self) {
+      BackupServices services, RestoreServices restore, Scheduler scheduler, NodeId self) {
     this.services = services;
     this.destinations = services.backups().destinations();
+    this.restore = restore;
     this.scheduler = scheduler;
     this.self = self;
-    this.worker = new RestoreWorker(services, destinations, scatter);
+    this.worker = new RestoreWorker(services, destinations, restore);
     worker.serve(services.backends().questions());
   }
 
@@ -106,7 +108,7 @@ public final class RestoreRunner implements JobRunner {
     dispatch(run, progress.checks());
     for (RestoreTask task : progress.loads().open().values()) {
       run.check();
-      border(task).ifPresent(key -> changeBorders(() -> services.ranges().splitAt(key)));
+      border(task).ifPresent(key -> changeBorders(() -> restore.ranges().splitAt(key)));
     }
     dispatch(run, progress.loads());
     if (Each.any(tasks.loads(), it -> border(it).isPresent())) {
@@ -115,11 +117,11 @@ public final class RestoreRunner implements JobRunner {
 
     Publishing publishing = new Publishing(services, selection, ids);
     CatalogSnapshot restored = publishing.check().catalog();
-    new RestoredSequences(services, restored, run::check)
+    new RestoredSequences(services.transactions(), restore.sequences(), restored, run::check)
         .set(selection, ids, chain.manifests(), details.source().moment());
     List<Long> analyzed = analyze(run, selection, ids, restored);
     publishing.run(run);
-    services.usage().analyzed(analyzed, /* automatically= */ true);
+    restore.usage().analyzed(analyzed, /* automatically= */ true);
   }
 
   private void dispatch(JobRun run, RestoreProgress.Phase phase) {
@@ -134,7 +136,7 @@ public final class RestoreRunner implements JobRunner {
   private void releaseBorders(IdMap ids) {
     Key start = new Key(KeyCodec.tablePrefix(ids.first()));
     Key end = new Key(KeyCodec.tablePrefix(ids.first() + ids.renumbered().size()));
-    changeBorders(() -> services.ranges().unsplitAll(new KeySpan(start, end)));
+    changeBorders(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
   }
 
   /** A range refuses only while it is busy or unavailable, so the job tries again. */
@@ -153,12 +155,12 @@ public final class RestoreRunner implements JobRunner {
       run.check();
       TableDescriptor table = restored.table(ids.id(old.id())).orElseThrow();
       TableStatistics statistics =
-          services.sampler().sample(services.planner().indexedLayout(table, restored), run::check);
+          restore.sampler().sample(restore.planner().indexedLayout(table, restored), run::check);
       if (statistics.rows() > 0) {
         sampled.put(table.id(), statistics);
       }
     }
-    sampled.forEach(services.statistics()::put);
+    sampled.forEach(restore.statistics()::put);
     return List.copyOf(sampled.keySet());
   }
 

@@ -20,7 +20,7 @@ import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.sqlengine.backend.NodeQuestions;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.sqlengine.telemetry.Quoted;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
@@ -48,24 +48,24 @@ final class RestoreWorker {
   private static final long SORT_BYTES = 64 << 20;
   private static final Duration LOOK = Duration.ofSeconds(2);
 
-  private final SqlServices services;
+  private final BackupServices services;
+  private final RestoreServices restore;
   private final Destinations destinations;
-  private final RangeScatter scatter;
 
-  RestoreWorker(SqlServices services, Destinations destinations, RangeScatter scatter) {
+  RestoreWorker(BackupServices services, Destinations destinations, RestoreServices restore) {
     this.services = services;
     this.destinations = destinations;
-    this.scatter = scatter;
+    this.restore = restore;
   }
 
   void serve(NodeQuestions questions) {
-    questions.answer(READY, _ -> new byte[scatter.takesRanges() ? 1 : 0]);
+    questions.answer(READY, _ -> new byte[restore.scatter().takesRanges() ? 1 : 0]);
     questions.answer(TASK, this::answer);
   }
 
   private byte[] answer(byte[] question) {
     RestoreTask task = RestoreCodec.task(question);
-    try (Work _ = services.admission().begin(new Account(Priority.BACKGROUND), StopSignal.NEVER)) {
+    try (Work _ = restore.admission().begin(new Account(Priority.BACKGROUND), StopSignal.NEVER)) {
       return run(task, new JobWatch(task.jobId())).encode();
     } catch (ArchiveException | SqlException | TransactionException e) {
       // The job's own node does the task then, and its error is the job's.
@@ -94,12 +94,12 @@ final class RestoreWorker {
     try {
       Timestamp snapshot = holder.readTimestamp();
       requireRunning(task.jobId());
-      Optional.ofNullable(load.border()).ifPresent(scatter::pull);
+      Optional.ofNullable(load.border()).ifPresent(restore.scatter()::pull);
       BulkServices bulk =
           new BulkServices(
               services.transactions(),
-              new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, services.memory()),
-              services.spill(),
+              new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, restore.memory()),
+              restore.spill(),
               EvaluationContext.NONE,
               cancelled);
       return new PieceLoad(load, bulk, snapshot)

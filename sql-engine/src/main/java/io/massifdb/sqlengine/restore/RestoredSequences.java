@@ -21,12 +21,13 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.sequence.SavedPositions;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.sequence.SequenceStore;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,15 +38,21 @@ import org.jspecify.annotations.Nullable;
 /// beyond the restored rows. A backup reads positions some time after its end, so a sequence that
 /// was ever set by hand may have been set back after the moment.
 final class RestoredSequences {
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final SequenceStore sequences;
   private final CatalogSnapshot restored;
   private final Runnable cancelled;
 
   /**
    * @param restored the catalog that will be published; the rows are in place
    */
-  RestoredSequences(SqlServices services, CatalogSnapshot restored, Runnable cancelled) {
-    this.services = services;
+  RestoredSequences(
+      TransactionCoordinator transactions,
+      SequenceStore sequences,
+      CatalogSnapshot restored,
+      Runnable cancelled) {
+    this.transactions = transactions;
+    this.sequences = sequences;
     this.restored = restored;
     this.cancelled = cancelled;
   }
@@ -95,7 +102,7 @@ final class RestoredSequences {
           }
         }
         if (!position.equals(new SequencePosition(copy.start(), false))) {
-          services.sequences().set(copy, position);
+          sequences.set(copy, position);
         }
       }
     }
@@ -121,7 +128,7 @@ final class RestoredSequences {
     @Nullable Object[] row = new @Nullable Object[table.columns().size()];
     int ordinal = table.ordinal(user.column().id());
     SequencePosition position = saved;
-    Transaction reader = services.transactions().begin(IsolationLevel.REPEATABLE_READ, true);
+    Transaction reader = transactions.begin(IsolationLevel.REPEATABLE_READ, true);
     try (ScanCursor cursor = reader.scan(backwards ? all.reversed() : all)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         cancelled.run();

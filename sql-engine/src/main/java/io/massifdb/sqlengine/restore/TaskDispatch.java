@@ -10,7 +10,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -36,7 +36,7 @@ final class TaskDispatch {
   private static final Duration TIMEOUT_MIN = Duration.ofSeconds(30);
   private static final long BYTES_PER_SECOND_MIN = 256 << 10;
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final Scheduler scheduler;
   private final RestoreWorker worker;
   private final NodeId self;
@@ -50,7 +50,7 @@ final class TaskDispatch {
   private record Running(int number, NodeId node, CompletableFuture<Optional<Loaded>> result) {}
 
   TaskDispatch(
-      SqlServices services, Scheduler scheduler, RestoreWorker worker, NodeId self, JobRun run) {
+      BackupServices services, Scheduler scheduler, RestoreWorker worker, NodeId self, JobRun run) {
     this.services = services;
     this.scheduler = scheduler;
     this.worker = worker;

@@ -11,19 +11,20 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.ResultEncoder;
+import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.SessionResources;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// CALL of a client. The arguments are computed first and the procedure runs outside any plan, so
@@ -32,20 +33,20 @@ public final class CallCommand {
   /// Before the arguments in the row of [Statement.Call#argumentsQuery].
   private static final int LEADING_COLUMNS = 2;
 
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
-  private final SessionResources resources;
+  private final Supplier<NestedStatements> nested;
 
   public CallCommand(
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       PlanExecutor executor,
-      SessionResources resources) {
-    this.writer = writer;
+      Supplier<NestedStatements> nested) {
+    this.results = results;
     this.transaction = transaction;
     this.executor = executor;
-    this.resources = resources;
+    this.nested = nested;
   }
 
   /// The query that computes the arguments.
@@ -82,17 +83,17 @@ public final class CallCommand {
     @Nullable Object[] inputs = Arrays.copyOfRange(row, LEADING_COLUMNS, row.length);
     Optional<Object> result =
         Optional.ofNullable(
-            resources
-                .nested()
-                .<@Nullable Object>nonAtomic(() -> resources.routines().call(id, inputs, site)));
+            nested
+                .get()
+                .<@Nullable Object>nonAtomic(() -> executor.routines().call(id, inputs, site)));
     List<Column> columns = columns(query);
     if (!columns.isEmpty()) {
       if (describeRows) {
-        writer.rowDescription(columns);
+        results.rowDescription(columns);
       }
       write(columns, (RecordValue) result.orElse(null), arguments.formats(), evaluation);
     }
-    writer.commandComplete("CALL");
+    results.commandComplete("CALL");
     if (!transaction.nesting().isNested() && transaction.inBlock()) {
       transaction.seen();
     }
@@ -118,7 +119,7 @@ public final class CallCommand {
     BatchBuilder row = new BatchBuilder(types);
     row.appendDatums(
         outputs == null ? new @Nullable Object[types.size()] : outputs.values().toArray());
-    new ResultEncoder(writer, evaluation, types, formats)
+    new ResultEncoder(results, evaluation, types, formats)
         .rows(requireNonNull(row.takeIfAny()), 0, 1);
   }
 }

@@ -16,21 +16,15 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Accumulator;
-import io.massifdb.sqlengine.nested.Bindings;
-import io.massifdb.sqlengine.nested.NestedStatement;
-import io.massifdb.sqlengine.nested.NestedStatements;
-import io.massifdb.sqlengine.nested.RowSink;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.context.SqlBodies;
-import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -54,7 +48,7 @@ public final class SessionRoutines implements RoutinePort {
   private final Map<String, Language> languages = new HashMap<>();
   private final Map<Key, Compiled> compiled = new HashMap<>();
   private java.util.function.@Nullable Function<List<SqlType>, RowSpool> spools;
-  private @Nullable NestedStatements nested;
+  private @Nullable Queries queries;
   private int depth;
 
   /// A trigger's function has no call site, and so no types.
@@ -69,6 +63,11 @@ public final class SessionRoutines implements RoutinePort {
     }
   }
 
+  /// Runs a read-only query for a built-in function, and hands over each row with its types.
+  public interface Queries {
+    void run(String sql, BiConsumer<List<SqlType>, @Nullable Object[]> rows);
+  }
+
   public SessionRoutines(SessionContext session, SessionTransaction transaction) {
     this.session = session;
     this.transaction = transaction;
@@ -80,22 +79,13 @@ public final class SessionRoutines implements RoutinePort {
   }
 
   /// What runs the queries of built-in functions. It is made after this object.
-  public void queryBy(NestedStatements statements) {
-    nested = statements;
+  public void queryBy(Queries runner) {
+    queries = runner;
   }
 
   @Override
   public void query(String sql, BiConsumer<List<SqlType>, @Nullable Object[]> rows) {
-    NestedStatements statements = Objects.requireNonNull(nested);
-    NestedStatement query = statements.prepare(SqlParser.parseOne(sql));
-    RowSink sink =
-        (columns, row) -> {
-          rows.accept(Each.map(columns, it -> it.type().base()), row);
-          return true;
-        };
-    var _ =
-        statements.within(
-            true, () -> statements.run(query, Bindings.of(List.of(), List.of()), sink));
+    Objects.requireNonNull(queries).run(sql, rows);
   }
 
   public void register(String name, Language language) {
@@ -271,7 +261,7 @@ public final class SessionRoutines implements RoutinePort {
   ///
   /// @param values none for FROM CURRENT
   public DefaultSetting setting(String name, List<String> values) {
-    if (SessionUser.isSetting(name)) {
+    if (SettingDefinition.namesUser(name)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "SET " + name + " in the definition of a routine is not supported",

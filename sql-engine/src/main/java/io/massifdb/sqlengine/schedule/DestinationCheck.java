@@ -9,7 +9,7 @@ import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.archive.FileNames;
 import io.massifdb.sqlengine.backend.NodeQuestions;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import java.time.Duration;
 
 /**
@@ -24,7 +24,7 @@ final class DestinationCheck {
   private final Destinations destinations;
   private final NodeQuestions questions;
 
-  DestinationCheck(SqlServices services) {
+  DestinationCheck(BackupServices services) {
     this.destinations = services.backups().destinations();
     this.questions = services.backends().questions();
   }

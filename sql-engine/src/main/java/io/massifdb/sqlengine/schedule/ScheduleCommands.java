@@ -6,12 +6,11 @@ import io.massifdb.ddl.schedule.ScheduleStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.backup.BackupRequest;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.sqlengine.backup.JobArguments;
 import io.massifdb.sqlengine.backup.JobRows;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Optional;
@@ -22,24 +21,20 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class ScheduleCommands {
   private static final int NAME_LENGTH_MAX = 63;
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final JobArguments arguments;
-  private final EvaluationContext evaluation;
+
   private final JobRows rows;
-  private final MessageWriter writer;
+
   private final ScheduleStore store;
 
-  public ScheduleCommands(
-      SqlServices services,
-      JobArguments arguments,
-      EvaluationContext evaluation,
-      JobRows rows,
-      MessageWriter writer) {
+  public ScheduleCommands(BackupServices services, JobArguments arguments, JobRows rows) {
+
     this.services = services;
     this.arguments = arguments;
-    this.evaluation = evaluation;
+
     this.rows = rows;
-    this.writer = writer;
+
     this.store = new ScheduleStore(services.transactions(), services.clock());
   }
 
@@ -71,7 +66,7 @@ public final class ScheduleCommands {
           "Use BACKUP DATABASE.");
     }
     long now = services.transactions().now().millis();
-    ScheduleTiming times = ScheduleTiming.of(create, arguments, evaluation, now);
+    ScheduleTiming times = ScheduleTiming.of(create, arguments, arguments.evaluation(), now);
     if (find(name).isPresent()) {
       exists(name, create);
       return;
@@ -153,6 +148,6 @@ public final class ScheduleCommands {
     if (!skip) {
       throw new SqlException(state, message);
     }
-    writer.notice("NOTICE", "00000", message + ", skipping");
+    rows.notice(message + ", skipping");
   }
 }

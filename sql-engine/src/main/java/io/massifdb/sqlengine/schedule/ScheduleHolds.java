@@ -10,7 +10,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.SpanUnion;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.backup.BackupHolds;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import java.time.Duration;
 import java.util.List;
 
@@ -30,7 +30,7 @@ final class ScheduleHolds {
   private final BackupHolds backups;
   private final CatalogStore catalog;
 
-  ScheduleHolds(SqlServices services) {
+  ScheduleHolds(BackupServices services) {
     this.holds = services.history().holds();
     this.backups = new BackupHolds(services);
     this.catalog = services.catalog();

@@ -6,7 +6,7 @@ import io.massifdb.ddl.schedule.Schedule;
 import io.massifdb.ddl.schedule.ScheduleState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Interval;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.backup.JobRows;
 import java.time.Duration;
 import java.util.List;

@@ -14,8 +14,8 @@ import io.massifdb.ddl.schedule.ScheduleStore.Folders;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.sqlengine.backup.BackupRequest;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.sqlengine.backup.PlannedBackup;
-import io.massifdb.sqlengine.session.SqlServices;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -40,11 +40,11 @@ final class ScheduleRunner {
   private static final Set<String> STORAGE_TROUBLE =
       Set.of(SqlState.IO_ERROR.code(), SqlState.DISK_FULL.code());
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final ScheduleStore store;
   private final ScheduleHolds holds;
 
-  ScheduleRunner(SqlServices services, ScheduleStore store) {
+  ScheduleRunner(BackupServices services, ScheduleStore store) {
     this.services = services;
     this.store = store;
     this.holds = new ScheduleHolds(services);

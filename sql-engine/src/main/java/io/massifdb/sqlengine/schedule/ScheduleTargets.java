@@ -7,7 +7,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ final class ScheduleTargets {
   private ScheduleTargets() {}
 
   /// A node of format 6 backs up only the stored ids, so it needs the partitions among them.
-  static BackupScope stored(BackupScope named, SqlServices services) {
+  static BackupScope stored(BackupScope named, BackupServices services) {
     return services.settings().isActive(FormatFeature.SCHEDULES_FOLLOW_PARTITIONS)
         ? named
         : named.withPartitions(services.catalog().latest().relations());

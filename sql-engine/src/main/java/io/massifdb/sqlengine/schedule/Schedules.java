@@ -8,7 +8,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSetting;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.backup.BackupServices;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +31,7 @@ public final class Schedules implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Schedules.class);
 
-  private final SqlServices services;
+  private final BackupServices services;
   private final LeaseView lease;
   private final Scheduler scheduler;
   private final ScheduleStore store;
@@ -39,7 +39,7 @@ public final class Schedules implements AutoCloseable {
   private final Set<Long> advancing = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  public Schedules(SqlServices services, LeaseView lease, Scheduler scheduler) {
+  public Schedules(BackupServices services, LeaseView lease, Scheduler scheduler) {
     this.services = services;
     this.lease = lease;
     this.scheduler = scheduler;

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Whoever drops or renames a database must be alone: nobody on any node may be connected to it. */
-final class DatabaseUse {
+public final class DatabaseUse {
   /** How often to look again: sessions that just ended may still be there. */
   private static final int LOOKS = 50;
 
@@ -22,7 +22,7 @@ final class DatabaseUse {
   private final Clock clock;
   private final Runnable checkCancelled;
 
-  DatabaseUse(ClusterBackends backends, Clock clock, Runnable checkCancelled) {
+  public DatabaseUse(ClusterBackends backends, Clock clock, Runnable checkCancelled) {
     this.backends = backends;
     this.clock = clock;
     this.checkCancelled = checkCancelled;

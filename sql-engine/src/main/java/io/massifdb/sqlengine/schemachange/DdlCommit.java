@@ -11,14 +11,20 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.partition.PendingDetach;
 import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.SchemaJob;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.sqlengine.sequence.SequenceStore;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.usage.NodeUsage;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,17 +35,35 @@ import java.util.function.Consumer;
  */
 public final class DdlCommit {
   private final SessionContext session;
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final NodeUsage usage;
+  private final SequenceStore sequences;
+  private final SpillSpace spill;
+  private final Clock clock;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
 
   public DdlCommit(
       SessionContext session,
-      SqlServices services,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      NodeUsage usage,
+      SequenceStore sequences,
+      SpillSpace spill,
+      Clock clock,
       SessionTransaction transaction,
       PlanExecutor executor) {
     this.session = session;
-    this.services = services;
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.usage = usage;
+    this.sequences = sequences;
+    this.spill = spill;
+    this.clock = clock;
     this.transaction = transaction;
     this.executor = executor;
   }
@@ -88,17 +112,15 @@ public final class DdlCommit {
       // First, because publishing may wait for other transactions or be cancelled.
       for (SchemaWork item : committed.work()) {
         if (item instanceof SchemaWork.Restart restart) {
-          services.sequences().set(restart.sequence, restart.position);
+          sequences.set(restart.sequence, restart.position);
         }
       }
     } finally {
-      services
-          .catalog()
-          .publish(
-              commit,
-              ChangedTables.of(commit.before(), commit.after()),
-              committed.fences(),
-              session.interruption()::check);
+      catalogStore.publish(
+          commit,
+          ChangedTables.of(commit.before(), commit.after()),
+          committed.fences(),
+          session.interruption()::check);
     }
   }
 
@@ -109,7 +131,7 @@ public final class DdlCommit {
       case SchemaWork.RetireIndex(var index, String statement) ->
           runJob(index, SchemaJob.Kind.DROP_INDEX, statement, false);
       case SchemaWork.FinalizeDetach(long table) -> finalizeDetach(table);
-      case SchemaWork.RemoveStatistics(var tableIds) -> services.usage().emptied(tableIds);
+      case SchemaWork.RemoveStatistics(var tableIds) -> usage.emptied(tableIds);
       case SchemaWork.Restart _ -> {}
     }
   }
@@ -117,18 +139,27 @@ public final class DdlCommit {
   private void finalizeDetach(long tableId) {
     keepTableLocks(false);
     LockOwner owner = transaction.locks().owner();
-    CatalogSnapshot catalog = services.catalog().latest();
+    CatalogSnapshot catalog = catalogStore.latest();
     catalog
         .table(tableId)
         .filter(it -> it.partitioning().isDetachPending())
         .ifPresent(it -> DetachSteps.awaitOlderUsers(it, catalog, owner));
     Runnable cancelled = session.interruption()::check;
     int mark = owner.mark();
-    try (CatalogLease lease = services.catalog().acquire()) {
+    try (CatalogLease lease = catalogStore.acquire()) {
       var _ = owner.lock(DetachSteps.definitions(tableId, catalog), lease, true);
-      new IndexSteps(services, EvaluationContext.NONE, cancelled, owner, 0)
+      new IndexSteps(
+              transactions,
+              catalogStore,
+              planner,
+              spill,
+              clock,
+              EvaluationContext.NONE,
+              cancelled,
+              owner,
+              0)
           .inOwnTransaction(it -> PendingDetach.finalized(tableId, it))
-          .ifPresent(it -> services.catalog().publish(it, Set.of(tableId), List.of(), cancelled));
+          .ifPresent(it -> catalogStore.publish(it, Set.of(tableId), List.of(), cancelled));
     } finally {
       owner.releaseTo(mark);
     }
@@ -155,20 +186,23 @@ public final class DdlCommit {
                 it -> it.name().kind() == LockName.Kind.OBJECT && it.mode().isStrong());
     keepTableLocks(!unlocks);
     SchemaJob job =
-        services
-            .catalog()
+        catalogStore
             .jobs()
-            .start(services.catalog().newId(), kind, index.tableId(), index.indexId(), statement);
+            .start(catalogStore.newId(), kind, index.tableId(), index.indexId(), statement);
     Consumer<EvaluationContext> steps =
         evaluation ->
             new IndexSteps(
-                    services,
+                    transactions,
+                    catalogStore,
+                    planner,
+                    spill,
+                    clock,
                     evaluation,
                     session.interruption()::check,
                     owner,
                     concurrent ? session.databaseId() : 0)
                 .run(job, executor.memoryBudget(), session.progress());
-    CatalogSnapshot catalog = services.catalog().latest();
+    CatalogSnapshot catalog = catalogStore.latest();
     if (!IndexSteps.evaluatesExpressions(job, catalog)) {
       steps.accept(executor.own().evaluation());
       return;

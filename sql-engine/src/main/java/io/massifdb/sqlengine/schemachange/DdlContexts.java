@@ -1,11 +1,13 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
@@ -13,17 +15,23 @@ import java.util.List;
 /** Tells DDL and commands who runs them, and under which catalog they resolve names. */
 public final class DdlContexts {
   private final SessionContext session;
-  private final SqlServices services;
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final ClusterVersion version;
   private final SessionTransaction transaction;
   private final InternalExecutor ownStatements;
 
   public DdlContexts(
       SessionContext session,
-      SqlServices services,
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      ClusterVersion version,
       SessionTransaction transaction,
       InternalExecutor ownStatements) {
     this.session = session;
-    this.services = services;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.version = version;
     this.transaction = transaction;
     this.ownStatements = ownStatements;
   }
@@ -44,9 +52,9 @@ public final class DdlContexts {
         session.user().current(),
         session.user().session(),
         searchPath,
-        services.catalog()::newId,
-        new DdlValues(session, transaction, services.planner(), ownStatements, services.version()),
-        () -> session.searchPath().makeTemporarySchema(services.catalog()::newId),
+        catalogStore::newId,
+        new DdlValues(session, transaction, planner, ownStatements, version),
+        () -> session.searchPath().makeTemporarySchema(catalogStore::newId),
         false,
         session.user().isTrusted());
   }

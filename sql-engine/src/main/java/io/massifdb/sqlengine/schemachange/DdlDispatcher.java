@@ -1,5 +1,6 @@
 package io.massifdb.sqlengine.schemachange;
 
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.database.Databases;
@@ -16,13 +17,14 @@ import io.massifdb.ddl.zone.ZoneChanges;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.prepared.Arguments;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.RangeAdministration;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -31,15 +33,24 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Hands a DDL statement to the method of {@link DdlStatements} that computes its change. */
-final class DdlDispatcher {
+public final class DdlDispatcher {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
-  private final SqlServices services;
+  private final RangeAdministration ranges;
+  private final ClusterVersion version;
+  private final RandomSource random;
 
-  DdlDispatcher(SessionTransaction transaction, PlanExecutor executor, SqlServices services) {
+  public DdlDispatcher(
+      SessionTransaction transaction,
+      PlanExecutor executor,
+      RangeAdministration ranges,
+      ClusterVersion version,
+      RandomSource random) {
     this.transaction = transaction;
     this.executor = executor;
-    this.services = services;
+    this.ranges = ranges;
+    this.version = version;
+    this.random = random;
   }
 
   SchemaChange change(Statement statement, Arguments arguments, DdlContext context) {
@@ -61,7 +72,7 @@ final class DdlDispatcher {
       case Statement.DefineType define -> DdlStatements.defineType(define, context);
       case Statement.DefinePolicy define -> Policies.define(define.change(), context);
       case Statement.DefineExtension define ->
-          Extensions.define(define.change(), services.version()::confirmActive, context);
+          Extensions.define(define.change(), version::confirmActive, context);
       case Statement.DefinePublication define -> Publications.define(define.change(), context);
       case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
       case Statement.DefineTrigger define -> Triggers.define(define.change(), context);
@@ -77,8 +88,8 @@ final class DdlDispatcher {
       }
       case Statement.CreateSequence create -> DdlStatements.createSequence(create, context);
       case Statement.ConfigureZone zone -> {
-        services.version().require(FormatFeature.PLACEMENT, "CONFIGURE ZONE");
-        yield ZoneChanges.configure(zone, context, services.ranges()::localities);
+        version.require(FormatFeature.PLACEMENT, "CONFIGURE ZONE");
+        yield ZoneChanges.configure(zone, context, ranges::localities);
       }
       case Statement.Comment comment -> DdlStatements.comment(comment, context);
       case Statement.AlterSequence alter -> DdlStatements.alterSequence(alter, context);
@@ -105,7 +116,7 @@ final class DdlDispatcher {
 
   private String verifier(String password) {
     byte[] salt = new byte[Passwords.SALT_BYTES];
-    services.random().nextBytes(salt);
+    random.nextBytes(salt);
     return Passwords.verifier(password, salt);
   }
 

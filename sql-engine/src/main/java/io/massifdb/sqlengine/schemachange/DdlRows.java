@@ -7,9 +7,11 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.ddl.view.Views;
 import io.massifdb.execution.access.TransactionAccess;
@@ -24,9 +26,9 @@ import io.massifdb.sqlengine.authorization.AccessCheck;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.record.DdlJournal;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -40,8 +42,10 @@ import java.util.stream.Stream;
  * The work on rows that DDL does inside the session's transaction: it rewrites tables, fills
  * columns and indexes, validates constraints, and fills a table from its query.
  */
-final class DdlRows {
-  private final SqlServices services;
+public final class DdlRows {
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final ClusterVersion version;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final DdlContexts contexts;
@@ -49,14 +53,18 @@ final class DdlRows {
 
   private final InternalExecutor ownStatements;
 
-  DdlRows(
-      SqlServices services,
+  public DdlRows(
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      ClusterVersion version,
       SessionTransaction transaction,
       PlanExecutor executor,
       DdlContexts contexts,
       DdlJournal journal) {
     this.journal = journal;
-    this.services = services;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.version = version;
     this.transaction = transaction;
     this.executor = executor;
     this.contexts = contexts;
@@ -111,9 +119,7 @@ final class DdlRows {
     // ADD PRIMARY KEY can do with an index, but a conversion would do nothing.
     if (moving.size() < candidates.size()
         && Each.any(alter.actions(), it -> it instanceof Statement.AlterAction.AlterPrimaryKey)) {
-      services
-          .version()
-          .require(FormatFeature.ORDERED_CHANGES, "ALTER PRIMARY KEY of a published table");
+      version.require(FormatFeature.ORDERED_CHANGES, "ALTER PRIMARY KEY of a published table");
       throw new SqlException(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
               "cannot convert a published table in this transaction")
@@ -126,7 +132,7 @@ final class DdlRows {
     CatalogSnapshot before = transaction.catalog();
     TableDescriptor old = before.table(tableId).orElseThrow();
     SchemaChange moved = SchemaChange.of(before.with(StorageKeys.underPrimaryKey(old)));
-    CatalogSnapshot after = IndexIds.madeUnique(before, moved, services.catalog()::newId).catalog();
+    CatalogSnapshot after = IndexIds.madeUnique(before, moved, catalogStore::newId).catalog();
     executor.triggers().requireIdle("ALTER TABLE", before, after);
     transaction.change(after, List.of());
     journal.moved(tableId, before);
@@ -210,7 +216,7 @@ final class DdlRows {
     Set<Long> updated = new TreeSet<>();
     for (long table : ColumnBackfill.tables(change)) {
       ColumnBackfill fill =
-          new ColumnBackfill(executor, transaction, services.catalog()::newId, change, table);
+          new ColumnBackfill(executor, transaction, catalogStore::newId, change, table);
       boolean copied = fill.run(rewriter(table, /* movesKeys= */ false, statement, before));
       if (!copied) {
         updated.add(table);
@@ -231,7 +237,7 @@ final class DdlRows {
       IndexDescriptor descriptor,
       boolean isEmpty,
       EvaluationContext evaluation) {
-    TableLayout layout = services.planner().indexedLayout(table, transaction.catalog());
+    TableLayout layout = planner.indexedLayout(table, transaction.catalog());
     transaction.open().beginStatement();
     if (isEmpty
         && executor

@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
@@ -12,6 +13,7 @@ import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
 import io.massifdb.ddl.statement.DdlStatements;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.DroppedFields;
@@ -19,18 +21,20 @@ import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.authorization.TypeUsage;
+import io.massifdb.sqlengine.backup.BackupStatements;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.largeobject.LargeObjectOwners;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.prepared.Arguments;
 import io.massifdb.sqlengine.replication.ReplicationDdl;
 import io.massifdb.sqlengine.replication.record.DdlJournal;
-import io.massifdb.sqlengine.schedule.ScheduleOwners;
+import io.massifdb.sqlengine.session.RangeAdministration;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -50,8 +54,13 @@ import java.util.function.Supplier;
  */
 public final class DdlRunner {
   private final SessionContext session;
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final CatalogStore catalogStore;
+  private final BackupStatements backups;
+  private final StatementPlanner planner;
+  private final RangeAdministration ranges;
+  private final ClusterVersion version;
+  private final ClusterSettings settings;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final Attempts attempts;
   private final PlanExecutor executor;
@@ -59,6 +68,7 @@ public final class DdlRunner {
   private final DdlDispatcher dispatcher;
 
   private final DdlRows rows;
+  private final LargeObjectOwners largeObjects;
   private final DdlJournal journal;
   private final DatabaseUse databaseUse;
 
@@ -67,25 +77,40 @@ public final class DdlRunner {
 
   public DdlRunner(
       SessionContext session,
-      SqlServices services,
-      MessageWriter writer,
+      CatalogStore catalogStore,
+      BackupStatements backups,
+      StatementPlanner planner,
+      RangeAdministration ranges,
+      ClusterVersion version,
+      ClusterSettings settings,
+      ResultSink results,
       SessionTransaction transaction,
       Attempts attempts,
       PlanExecutor executor,
-      DdlContexts contexts) {
+      DdlContexts contexts,
+      DdlDispatcher dispatcher,
+      DdlJournal journal,
+      DdlRows rows,
+      DatabaseUse databaseUse,
+      LargeObjectOwners largeObjects) {
     this.session = session;
-    this.services = services;
-    this.writer = writer;
+    this.catalogStore = catalogStore;
+    this.backups = backups;
+    this.planner = planner;
+    this.ranges = ranges;
+    this.version = version;
+    this.settings = settings;
+    this.results = results;
     this.transaction = transaction;
     this.attempts = attempts;
     this.executor = executor;
     this.contexts = contexts;
-    this.dispatcher = new DdlDispatcher(transaction, executor, services);
+    this.dispatcher = dispatcher;
 
-    this.journal = new DdlJournal(transaction, executor, services.spill(), writer);
-    this.rows = new DdlRows(services, transaction, executor, contexts, journal);
-    this.databaseUse =
-        new DatabaseUse(services.backends(), services.clock(), session.interruption()::check);
+    this.journal = journal;
+    this.rows = rows;
+    this.databaseUse = databaseUse;
+    this.largeObjects = largeObjects;
   }
 
   public void run(ParsedStatement parsed, Arguments arguments) {
@@ -107,7 +132,7 @@ public final class DdlRunner {
               .schema()
               .runDdl(() -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
     }
-    writer.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
+    results.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
   }
 
   private void changeCatalog(
@@ -161,10 +186,7 @@ public final class DdlRunner {
     change =
         IndexIds.madeUnique(before, withConsequences(statement, change, context), context.newId());
     executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
-    locks(statement, false, context)
-        .changing(change, services.catalog().needsFences())
-        .reading()
-        .take();
+    locks(statement, false, context).changing(change, catalogStore.needsFences()).reading().take();
     transaction.change(change.catalog(), List.of());
     rows.adapt(
         statement,
@@ -208,12 +230,11 @@ public final class DdlRunner {
       Statement statement, SchemaChange computed, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     SchemaChange change =
-        TableRowTypes.settled(
-            computed, services.settings().isActive(FormatFeature.TABLE_ROW_TYPES), context);
+        TableRowTypes.settled(computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
     change = ReplicatedTables.settled(change, statement, before);
-    ReplicationDdl.check(before, change.catalog(), services);
-    new LargeObjectOwners(services, transaction).follow(statement, context, change.catalog());
-    change = ScheduleOwners.follow(statement, context, change, transaction);
+    ReplicationDdl.check(before, change.catalog(), planner, version);
+    largeObjects.follow(statement, context, change.catalog());
+    change = backups.followRoles(statement, context, change, transaction);
     if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
     } else if (statement instanceof Statement.Alter alter
@@ -227,7 +248,7 @@ public final class DdlRunner {
     change
         .notices()
         .forEach(it ->
-            writer.notice(
+            results.notice(
                 it.sqlState().startsWith("01") ? "WARNING" : "NOTICE",
                 it.sqlState(),
                 it.message(),
@@ -237,12 +258,12 @@ public final class DdlRunner {
   private void apply(
       Statement statement, SchemaChange computed, DdlContext context, boolean alone, String sql) {
     CatalogSnapshot before = context.catalog();
-    boolean fences = services.catalog().needsFences();
+    boolean fences = catalogStore.needsFences();
     boolean concurrent =
         alone
             && ConcurrentChanges.isPossible(statement, before, computed, fences)
             && (!(statement instanceof Statement.Alter)
-                || services.settings().isActive(FormatFeature.PENDING_DETACH));
+                || settings.isActive(FormatFeature.PENDING_DETACH));
     SchemaChange change = ConcurrentChanges.adapted(statement, concurrent, computed, context);
     List<TableDescriptor> moving = rows.moving(statement, change, before);
     boolean mayRunJobs =
@@ -377,11 +398,11 @@ public final class DdlRunner {
     contexts.authorize(alter);
     if (alter.actions().getFirst() instanceof Statement.AlterAction.Unsplit(var which)) {
       if (which.isEmpty()) {
-        services.ranges().unsplitAll(points.all(alter));
+        ranges.unsplitAll(points.all(alter));
       }
-      points.of(alter).forEach(services.ranges()::unsplitAt);
+      points.of(alter).forEach(ranges::unsplitAt);
     } else {
-      points.of(alter).forEach(services.ranges()::splitAt);
+      points.of(alter).forEach(ranges::splitAt);
     }
   }
 }

@@ -9,15 +9,20 @@ import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.SchemaJob;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.memory.MemoryPool;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.port.LeaseView;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.sqlengine.backend.StatementProgress;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +46,12 @@ public final class IndexJobs implements AutoCloseable {
   /** How long an index without a job is left to the node that made it. */
   private static final Duration GRACE = Duration.ofSeconds(15);
 
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final MemoryPool memoryPool;
+  private final SpillSpace spill;
+  private final Clock clock;
   private final LeaderTask rounds;
   private final LockOwner locks;
 
@@ -54,10 +64,22 @@ public final class IndexJobs implements AutoCloseable {
   /** Indexes without a job, and since when that is known. */
   private final Map<Place, Long> withoutJob = new HashMap<>();
 
-  public IndexJobs(SqlServices services, LeaseView lease) {
-    this.services = services;
-    this.locks = services.catalog().locks().ownerFor(this::requireOpen);
-    this.rounds = new LeaderTask("index-jobs", services.clock(), lease, INTERVAL, this::round);
+  public IndexJobs(
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      MemoryPool memoryPool,
+      SpillSpace spill,
+      Clock clock,
+      LeaseView lease) {
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.memoryPool = memoryPool;
+    this.spill = spill;
+    this.clock = clock;
+    this.locks = catalogStore.locks().ownerFor(this::requireOpen);
+    this.rounds = new LeaderTask("index-jobs", clock, lease, INTERVAL, this::round);
   }
 
   public void start(Scheduler scheduler) {
@@ -70,12 +92,12 @@ public final class IndexJobs implements AutoCloseable {
   }
 
   private void round() {
-    if (!services.catalog().isWritable()) {
+    if (!catalogStore.isWritable()) {
       return;
     }
-    CatalogSnapshot catalog = services.catalog().latest();
+    CatalogSnapshot catalog = catalogStore.latest();
     Map<Place, SchemaJob> running = new HashMap<>();
-    for (SchemaJob job : services.catalog().jobs().all()) {
+    for (SchemaJob job : catalogStore.jobs().all()) {
       if (job.status() == SchemaJob.Status.RUNNING) {
         running.put(Place.of(job), job);
       }
@@ -103,7 +125,7 @@ public final class IndexJobs implements AutoCloseable {
   /** A session that runs a job holds this lock, however long it waits. */
   private void unlessLocked(long tableId, Runnable work) {
     try {
-      try (CatalogLease lease = services.catalog().acquire()) {
+      try (CatalogLease lease = catalogStore.acquire()) {
         if (locks.lock(
                 List.of(LockName.object(tableId).in(LockMode.SHARE_UPDATE_EXCLUSIVE)), lease, false)
             != null) {
@@ -125,20 +147,19 @@ public final class IndexJobs implements AutoCloseable {
   private void look(
       Place place, @Nullable SchemaJob known, TableDescriptor table, IndexDescriptor index) {
     if (known != null) {
-      services.catalog().jobs().claim(known).ifPresent(this::resume);
+      catalogStore.jobs().claim(known).ifPresent(this::resume);
       return;
     }
-    long now = services.clock().monotonicNanos();
+    long now = clock.monotonicNanos();
     Long since = withoutJob.putIfAbsent(place, now);
     if (since != null && now - since >= GRACE.toNanos()) {
       withoutJob.remove(place);
       boolean dropped = IndexStates.isRetired(index);
       resume(
-          services
-              .catalog()
+          catalogStore
               .jobs()
               .start(
-                  services.catalog().newId(),
+                  catalogStore.newId(),
                   dropped ? SchemaJob.Kind.DROP_INDEX : SchemaJob.Kind.CREATE_INDEX,
                   table.id(),
                   index.id(),
@@ -151,15 +172,23 @@ public final class IndexJobs implements AutoCloseable {
     LOG.info("job taken over: id={}, statement={}", job.id(), job.statement());
 
     try {
-      services.catalog().settle(Set.of(job.tableId()), this::requireOpen);
+      catalogStore.settle(Set.of(job.tableId()), this::requireOpen);
       IndexSteps steps =
-          new IndexSteps(services, EvaluationContext.NONE, this::requireOpen, locks, 0);
-      if (IndexSteps.evaluatesExpressions(job, services.catalog().latest())) {
+          new IndexSteps(
+              transactions,
+              catalogStore,
+              planner,
+              spill,
+              clock,
+              EvaluationContext.NONE,
+              this::requireOpen,
+              locks,
+              0);
+      if (IndexSteps.evaluatesExpressions(job, catalogStore.latest())) {
         steps.fail(job, "the session that computed the index's expressions has ended");
         return;
       }
-      MemoryBudget memory =
-          new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, services.memory());
+      MemoryBudget memory = new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, memoryPool);
       steps.run(job, memory, new StatementProgress());
     } catch (RuntimeException e) {
       LOG.warn("job failed: id={}, statement={}", job.id(), job.statement(), e);
@@ -168,21 +197,18 @@ public final class IndexJobs implements AutoCloseable {
 
   /** Whoever ran it died after the last step, or somebody dropped the table. */
   private void finish(SchemaJob job) {
-    services
-        .catalog()
+    catalogStore
         .jobs()
         .claim(job)
         .ifPresent(claimed -> {
           boolean there =
-              services
-                  .catalog()
+              catalogStore
                   .latest()
                   .table(job.tableId())
                   .flatMap(table -> table.findIndex(job.indexId()))
                   .isPresent();
           boolean wanted = job.kind() == SchemaJob.Kind.CREATE_INDEX;
-          services
-              .catalog()
+          catalogStore
               .jobs()
               .finish(
                   claimed, SchemaJob.Status.SUCCEEDED, wanted && !there ? IndexSteps.DROPPED : "");

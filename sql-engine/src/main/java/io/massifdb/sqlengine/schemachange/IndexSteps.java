@@ -22,13 +22,15 @@ import io.massifdb.execution.bulk.IndexBackfill;
 import io.massifdb.execution.bulk.IndexBackfill.Progress;
 import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.backend.StatementProgress;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.StatementErrors;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
@@ -66,7 +68,9 @@ final class IndexSteps {
 
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
-  private final SqlServices services;
+  private final StatementPlanner planner;
+  private final SpillSpace spill;
+  private final Clock clock;
   private final EvaluationContext evaluation;
   private final Runnable cancelled;
   private final LockOwner locks;
@@ -78,16 +82,22 @@ final class IndexSteps {
    * @param awaitedDatabase whose older REPEATABLE READ transactions each step waits for; 0 for none
    */
   IndexSteps(
-      SqlServices services,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      SpillSpace spill,
+      Clock clock,
       EvaluationContext evaluation,
       Runnable cancelled,
       LockOwner locks,
       long awaitedDatabase) {
     this.locks = locks;
     this.awaitedDatabase = awaitedDatabase;
-    this.services = services;
-    this.transactions = services.transactions();
-    this.catalog = services.catalog();
+    this.planner = planner;
+    this.spill = spill;
+    this.clock = clock;
+    this.transactions = transactions;
+    this.catalog = catalogStore;
     this.evaluation = evaluation;
     this.cancelled = cancelled;
   }
@@ -155,7 +165,7 @@ final class IndexSteps {
       }
       cancelled.run();
       try {
-        services.clock().sleep(NOTE);
+        clock.sleep(NOTE);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
@@ -272,7 +282,7 @@ final class IndexSteps {
     private final StatementProgress progress;
     private SchemaJob job;
     private @Nullable IndexProgress shown;
-    private long notedNanos = services.clock().monotonicNanos();
+    private long notedNanos = clock.monotonicNanos();
 
     Backfill(SchemaJob job, MemoryBudget memory, StatementProgress progress) {
       this.memory = memory;
@@ -300,8 +310,7 @@ final class IndexSteps {
       IndexDescriptor index = table.findIndex(job.indexId()).orElseThrow(Dropped::new);
       IndexProgress listener = new IndexProgress(progress, table, index);
       shown = listener;
-      BulkServices bulk =
-          new BulkServices(transactions, memory, services.spill(), evaluation, this::tick);
+      BulkServices bulk = new BulkServices(transactions, memory, spill, evaluation, this::tick);
       try (IndexBuild build = new IndexBuild(layout(table, index), index.id(), bulk, listener)) {
         if (build.scan(new TransactionAccess(reader, false))) {
           build.loadBesideWriters(snapshot, row -> inChunks(KeySpan.of(row)));
@@ -321,7 +330,7 @@ final class IndexSteps {
 
     private void tick() {
       cancelled.run();
-      if (services.clock().monotonicNanos() - notedNanos > NOTE.toNanos()) {
+      if (clock.monotonicNanos() - notedNanos > NOTE.toNanos()) {
         note();
         if (state(job) == null) {
           throw new Dropped();
@@ -333,14 +342,14 @@ final class IndexSteps {
     private void note() {
       long rows = shown == null ? 0 : shown.rows();
       job = jobs().proceed(job, job.at(rows, null)).orElseThrow(TakenOver::new);
-      notedNanos = services.clock().monotonicNanos();
+      notedNanos = clock.monotonicNanos();
     }
   }
 
   private TableLayout layout(TableDescriptor table, IndexDescriptor index) {
     return table.expressionsOf(index).isEmpty()
         ? TableLayout.of(table, "")
-        : services.planner().indexedLayout(table, catalog.latest());
+        : planner.indexedLayout(table, catalog.latest());
   }
 
   /** Under the present catalog: the table may have changed since the last chunk. */

@@ -1,11 +1,12 @@
 package io.massifdb.sqlengine.schemachange;
 
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.session.SessionUser;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.usage.ShownJobs;
 import io.massifdb.systemcatalog.state.StatisticsPort;
@@ -16,15 +17,17 @@ import org.jspecify.annotations.Nullable;
 
 /** SHOW JOBS: lists the jobs that the user may see. */
 public final class ShowJobsCommand {
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final CatalogStore catalog;
+  private final Jobs jobs;
+  private final ResultSink results;
   private final TextRows rows;
   private final SessionUser user;
 
   public ShowJobsCommand(
-      SqlServices services, MessageWriter writer, TextRows rows, SessionUser user) {
-    this.services = services;
-    this.writer = writer;
+      CatalogStore catalog, Jobs jobs, ResultSink results, TextRows rows, SessionUser user) {
+    this.catalog = catalog;
+    this.jobs = jobs;
+    this.results = results;
     this.rows = rows;
     this.user = user;
   }
@@ -46,7 +49,7 @@ public final class ShowJobsCommand {
   public void run(boolean describeRows) {
     rows.describe(columns(), describeRows);
     Rights rights = user.rights();
-    for (StatisticsPort.Job job : ShownJobs.all(services)) {
+    for (StatisticsPort.Job job : ShownJobs.all(catalog, jobs)) {
       if (!Authorizer.maySeeJob(rights, job.tableId())) {
         continue;
       }
@@ -62,7 +65,7 @@ public final class ShowJobsCommand {
           Objects.toString(job.error(), ""),
           Objects.toString(job.fraction(), ""));
     }
-    writer.commandComplete("SHOW");
+    results.commandComplete("SHOW");
   }
 
   private static String time(@Nullable Long micros) {

@@ -8,16 +8,20 @@ import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.cascade.Dependencies;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.KeyChange;
+import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SearchPath;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,19 +32,31 @@ import java.util.Set;
  */
 public final class TemporaryTables {
   private final SessionContext session;
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final SpillSpace spill;
+  private final Clock clock;
   private final SessionTransaction transaction;
   private final InternalExecutor statements;
   private final DdlContexts contexts;
 
   public TemporaryTables(
       SessionContext session,
-      SqlServices services,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      SpillSpace spill,
+      Clock clock,
       SessionTransaction transaction,
       InternalExecutor statements,
       DdlContexts contexts) {
     this.session = session;
-    this.services = services;
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.spill = spill;
+    this.clock = clock;
     this.transaction = transaction;
     this.statements = statements;
     this.contexts = contexts;
@@ -105,13 +121,17 @@ public final class TemporaryTables {
       return;
     }
     new IndexSteps(
-            services,
+            transactions,
+            catalogStore,
+            planner,
+            spill,
+            clock,
             statements.evaluation(),
             session.interruption()::check,
             transaction.locks().owner(),
             0)
         .inOwnTransaction(this::without)
-        .ifPresent(commit -> services.catalog().publish(commit, Set.of(), List.of(), () -> {}));
+        .ifPresent(commit -> catalogStore.publish(commit, Set.of(), List.of(), () -> {}));
   }
 
   private Optional<SchemaDescriptor> schema(CatalogSnapshot catalog) {

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.backup.JobCommands;
 import io.massifdb.sqlengine.copy.CopyRunner;
 import io.massifdb.sqlengine.cursor.CursorCommands;
@@ -26,7 +26,7 @@ import org.apache.calcite.sql.SqlIdentifier;
  * it.
  */
 final class CommandRunner {
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final SessionResources resources;
   private final DdlContexts contexts;
@@ -44,7 +44,7 @@ final class CommandRunner {
   private final CopyRunner copyRunner;
 
   CommandRunner(
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       SessionResources resources,
       DdlContexts contexts,
@@ -60,7 +60,7 @@ final class CommandRunner {
       JobCommands jobs,
       CallCommand calls,
       CopyRunner copyRunner) {
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.resources = resources;
     this.contexts = contexts;
@@ -131,19 +131,19 @@ final class CommandRunner {
         transaction.ensure();
         transaction.open().beginStatement();
         resources.largeObjects().changeOwner(oid, contexts.current().roleName(owner));
-        writer.commandComplete("ALTER LARGE OBJECT");
+        results.commandComplete("ALTER LARGE OBJECT");
       }
       case Statement.Listen(String channel) -> {
         resources.notifications().request(new NotificationRequests.Request.Listen(channel));
-        writer.commandComplete("LISTEN");
+        results.commandComplete("LISTEN");
       }
       case Statement.Unlisten(String channel) -> {
         resources.notifications().request(new NotificationRequests.Request.Unlisten(channel));
-        writer.commandComplete("UNLISTEN");
+        results.commandComplete("UNLISTEN");
       }
       case Statement.Notify(String channel, String payload) -> {
         resources.notifications().send(channel, payload);
-        writer.commandComplete("NOTIFY");
+        results.commandComplete("NOTIFY");
       }
       case Statement.Copy copy when !copy.from() -> copyRunner.out(copy);
       case Statement.Copy _ -> throw unsupported("COPY FROM STDIN in the extended query protocol");

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
@@ -14,7 +14,7 @@ import java.util.Map;
 /** DISCARD: returns a session, or a part of it, to its state at the start. */
 final class DiscardCommand {
   private final SessionContext session;
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final SessionResources resources;
   private final Map<String, PreparedStatement> statements;
@@ -24,7 +24,7 @@ final class DiscardCommand {
 
   DiscardCommand(
       SessionContext session,
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       SessionResources resources,
       Map<String, PreparedStatement> statements,
@@ -32,7 +32,7 @@ final class DiscardCommand {
       SessionCommit commit,
       TemporaryTables temporary) {
     this.session = session;
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.resources = resources;
     this.statements = statements;
@@ -68,6 +68,6 @@ final class DiscardCommand {
       }
       temporary.drop();
     }
-    writer.commandComplete("DISCARD " + what.toUpperCase(Locale.ROOT));
+    results.commandComplete("DISCARD " + what.toUpperCase(Locale.ROOT));
   }
 }

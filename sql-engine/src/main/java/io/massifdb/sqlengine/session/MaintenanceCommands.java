@@ -1,69 +1,58 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.ddl.statement.UpkeepTargets;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.constraint.CheckTableCommand;
-import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.schemachange.DdlContexts;
 import io.massifdb.sqlengine.statistics.AnalyzeCommand;
-import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets. */
 final class MaintenanceCommands {
-  private final SessionContext session;
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final Supplier<AnalyzeCommand> analyses;
+  private final Function<Statement.CheckTable, CheckTableCommand> checks;
+  private final ResultSink results;
   private final TextRows rows;
   private final SessionTransaction transaction;
-  private final Attempts attempts;
-  private final SessionResources resources;
-  private final PlanExecutor executor;
   private final DdlContexts contexts;
 
   MaintenanceCommands(
-      SessionContext session,
-      SqlServices services,
-      MessageWriter writer,
+      Supplier<AnalyzeCommand> analyses,
+      Function<Statement.CheckTable, CheckTableCommand> checks,
+      ResultSink results,
       TextRows rows,
       SessionTransaction transaction,
-      Attempts attempts,
-      SessionResources resources,
-      PlanExecutor executor,
       DdlContexts contexts) {
-    this.session = session;
-    this.services = services;
-    this.writer = writer;
+    this.analyses = analyses;
+    this.checks = checks;
+    this.results = results;
     this.rows = rows;
     this.transaction = transaction;
-    this.attempts = attempts;
-    this.resources = resources;
-    this.executor = executor;
     this.contexts = contexts;
   }
 
   void analyze(Statement.Analyze analyze) {
     transaction.ensure();
-    new AnalyzeCommand(session, services, transaction).run(analyze, writer);
-    writer.commandComplete(analyze.vacuum() ? "VACUUM" : "ANALYZE");
+    analyses.get().run(analyze, results);
+    results.commandComplete(analyze.vacuum() ? "VACUUM" : "ANALYZE");
   }
 
   void checkTable(Statement.CheckTable statement, boolean describeRows) {
     transaction.ensure();
-    CheckTableCommand command =
-        new CheckTableCommand(
-            session, services, transaction, attempts, resources, executor, statement);
+    CheckTableCommand command = checks.apply(statement);
     rows.describe(CheckTableCommand.columns(), describeRows);
-    writer.release(); // there may be more problems than fit in memory
+    results.release(); // there may be more problems than fit in memory
     command.run(rows::row);
-    writer.commandComplete("CHECK TABLE");
+    results.commandComplete("CHECK TABLE");
   }
 
   void upkeep(Statement.Upkeep upkeep) {
     if (!upkeep.tables().isEmpty()) {
       UpkeepTargets.check(upkeep, contexts.current());
     }
-    writer.commandComplete(upkeep.command());
+    results.commandComplete(upkeep.command());
   }
 }

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.session;
 
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.authorization.OwnerWork;
 import io.massifdb.sqlengine.cursor.CursorCommands;
 import io.massifdb.sqlengine.cursor.Portals;
@@ -21,7 +21,7 @@ record NestedCommands(
     CursorCommands cursors,
     Portals portals,
     RetryUndo round,
-    MessageWriter writer,
+    ResultSink results,
     SessionUser user)
     implements NestedStatements.Commands {
   @Override
@@ -60,7 +60,7 @@ record NestedCommands(
         cursors.holdAll();
         portals.closeCursors();
         sessionCommit.commit();
-        writer.release(); // no retry can take its notices back any more
+        results.release(); // no retry can take its notices back any more
       } else {
         portals.closeCursors();
         transaction.rollback();

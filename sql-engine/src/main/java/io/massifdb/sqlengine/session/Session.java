@@ -16,7 +16,6 @@ import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.prepared.ExtendedQueries;
-import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
 import io.massifdb.sqlengine.settings.Timeouts;
 import io.massifdb.sqlengine.transaction.Attempts;
@@ -66,7 +65,7 @@ public final class Session implements SessionPort {
   private final StatementLifecycle lifecycle;
 
   /** Null unless this is a replication connection. */
-  private @Nullable ReplicationCommands replication;
+  private ChangeStreams.@Nullable Commands replication;
 
   /**
    * @param parameters {@code user}, {@code database} and settings of the start-up message
@@ -175,9 +174,7 @@ public final class Session implements SessionPort {
 
   /** Makes this a replication connection, whose simple queries may be that protocol's commands. */
   public void replicateTo(StreamingClient client) {
-    replication =
-        new ReplicationCommands(
-            context, services, writer, transaction, lifecycle, resources.replication(), client);
+    replication = resources.replication().commands(lifecycle, client);
   }
 
   @Override

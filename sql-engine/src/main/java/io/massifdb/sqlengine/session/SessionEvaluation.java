@@ -17,13 +17,15 @@ import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.sqlengine.restore.ClusterTime;
 import io.massifdb.sqlengine.settings.SearchPath;
+import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.systemcatalog.function.CatalogFunctionImplementations;
 import io.massifdb.systemcatalog.state.SystemContext;
+import io.massifdb.txnlayer.TransactionCoordinator;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,9 @@ public final class SessionEvaluation implements EvaluationContext {
   private final SessionContext session;
   private final SessionTransaction transaction;
   private final SessionResources resources;
-  private final SqlServices services;
+  private final TransactionCoordinator transactions;
+  private final Clock clock;
+  private final RandomSource random;
   private final List<@Nullable Object> parameters;
   private final long madeMicros;
   private final long statementMicros;
@@ -45,16 +49,20 @@ public final class SessionEvaluation implements EvaluationContext {
 
   public SessionEvaluation(
       SessionContext session,
-      SqlServices services,
+      TransactionCoordinator transactions,
+      Clock clock,
+      RandomSource random,
       SessionTransaction transaction,
       SessionResources resources,
       List<@Nullable Object> parameters) {
     this.session = session;
-    this.services = services;
+    this.transactions = transactions;
+    this.clock = clock;
+    this.random = random;
     this.transaction = transaction;
     this.resources = resources;
     this.parameters = parameters;
-    this.madeMicros = services.nowMicros();
+    this.madeMicros = clock.wallMillis() * 1000;
     this.statementMicros = transaction.nesting().statementMicros(madeMicros);
   }
 
@@ -131,12 +139,12 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long clockMicros() {
-    return services.nowMicros();
+    return clock.wallMillis() * 1000;
   }
 
   @Override
   public long clusterMicros() {
-    return ClusterTime.micros(services);
+    return ClusterTime.micros(transactions, clock);
   }
 
   @Override
@@ -157,7 +165,7 @@ public final class SessionEvaluation implements EvaluationContext {
   /** In short pieces, so that a cancelled statement ends soon. */
   @Override
   public void sleep(double seconds) {
-    Clock clock = services.clock();
+
     long rest = (long) Math.min(Math.max(seconds, 0) * 1e9, Long.MAX_VALUE / 2.0);
     long end = clock.monotonicNanos() + rest;
     for (; rest > 0; rest = end - clock.monotonicNanos()) {
@@ -184,7 +192,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long randomLong() {
-    return services.random().nextLong();
+    return random.nextLong();
   }
 
   @Override
@@ -216,7 +224,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public String changeSetting(String name, @Nullable String value, boolean local) {
-    if (SessionUser.isSetting(name)) {
+    if (SettingDefinition.namesUser(name)) {
       session.user().set(name, value, local);
     } else {
       session.settings().set(name, value, local);
@@ -236,12 +244,12 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public String exportSnapshot() {
-    return new SnapshotSharing(session.databaseId(), services, transaction).export();
+    return resources.snapshots().export();
   }
 
   @Override
   public String transactionStatus(String token) {
-    return TransactionTokens.status(services.transactions(), token);
+    return TransactionTokens.status(transactions, token);
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.authorization.CatalogPast;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.backend.ShownTransaction;
-import io.massifdb.sqlengine.replication.protocol.ReplicationCommands;
 import io.massifdb.sqlengine.settings.DefaultIsolation;
 import io.massifdb.sqlengine.settings.DefaultSettings;
 import io.massifdb.sqlengine.settings.SearchPath;
@@ -69,7 +68,7 @@ final class SessionOpening {
         "default_transaction_isolation", services.settings().get(DefaultIsolation.SETTING));
     Map<String, String> defaults =
         new LinkedHashMap<>(DefaultSettings.of(services.catalog().latest(), databaseId, login));
-    if (ReplicationCommands.areAskedFor(parameters)) {
+    if (ChangeStreams.areAskedFor(parameters)) {
       // Streams ignore policies, so a first copy that they filter must fail rather than lack rows.
       defaults.putIfAbsent("row_security", "off");
     }
@@ -94,14 +93,23 @@ final class SessionOpening {
             new CatalogPast(transaction, services.history()));
     Authorizer.checkConnect(
         user.rights(), database, services.catalog().latest().database(databaseId).orElse(null));
-    if (ReplicationCommands.areAskedFor(parameters)) {
+    if (ChangeStreams.areAskedFor(parameters)) {
       Authorizer.checkReplication(user.rights(), login, "start walsender");
     }
     start.role(user);
     this.notices = start.notices();
     SearchPath searchPath = new SearchPath(transaction, databaseId, settings, user);
     Interruption interruption = new Interruption(services.clock(), transaction::cancel);
-    SessionUsage usage = new SessionUsage(services, databaseId, user, transaction);
+    SessionUsage usage =
+        new SessionUsage(
+            services.catalog(),
+            services.statistics(),
+            services.usage(),
+            services.spill(),
+            services.clock(),
+            databaseId,
+            user,
+            transaction);
     transaction.onEnd(usage::transactionEnded);
     this.context =
         new SessionContext(

@@ -1,26 +1,29 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.expression.eval.EvaluationContext;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.backend.SessionSignals;
 import io.massifdb.sqlengine.cursor.Portals;
+import io.massifdb.sqlengine.execution.SessionView;
 import io.massifdb.sqlengine.largeobject.SessionLargeObjects;
 import io.massifdb.sqlengine.locks.SessionMonitor;
 import io.massifdb.sqlengine.nested.NestedStatements;
 import io.massifdb.sqlengine.notification.SessionNotifications;
 import io.massifdb.sqlengine.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
-import io.massifdb.sqlengine.replication.SessionReplication;
 import io.massifdb.sqlengine.routine.SessionRoutines;
 import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionLocks;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlengine.usage.SessionStatistics;
 import io.massifdb.systemcatalog.state.SystemContext;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * What SQL functions and commands use of a session besides its tables: sequence values, advisory
  * locks, large objects, notifications, signals, and the state that system tables show.
  */
-public final class SessionResources {
+public final class SessionResources implements SessionView {
   private final SessionContext session;
+  private final SqlServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final int processId;
@@ -46,7 +50,8 @@ public final class SessionResources {
   private final TransactionTokens tokens;
   private final SessionStatistics statistics;
   private final SessionState state;
-  private final SessionReplication replication;
+  private final SnapshotSharing snapshots;
+  private final ChangeStreams.Replication replication;
   private @Nullable NestedStatements nested;
   private @Nullable PlPgSql plPgSql;
 
@@ -60,6 +65,7 @@ public final class SessionResources {
       Map<String, PreparedStatement> statements,
       Portals portals) {
     this.session = session;
+    this.services = services;
     this.writer = writer;
     this.transaction = transaction;
     this.processId = processId;
@@ -82,18 +88,33 @@ public final class SessionResources {
             user::rights,
             session.searchPath()::temporarySchema,
             this::neverRepeat);
+    this.snapshots =
+        new SnapshotSharing(databaseId, services.catalog(), services.transactions(), transaction);
     this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
-    this.largeObjects = new SessionLargeObjects(transaction, user, databaseId, services);
+    this.largeObjects =
+        new SessionLargeObjects(
+            transaction,
+            user,
+            databaseId,
+            services.catalog(),
+            services.history(),
+            services.settings());
     SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
     transaction.shown().activity().atRest(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);
-    this.notifications = new SessionNotifications(services, transaction, databaseId, processId);
+    this.notifications =
+        new SessionNotifications(
+            services.transactions(), services.notifications(), transaction, databaseId, processId);
     this.replication =
-        new SessionReplication(
-            session, services, writer, transaction, processId, this::neverRepeat);
+        services.streams().open(session, writer, transaction, processId, this::neverRepeat);
     this.statistics =
         new SessionStatistics(
-            services, session, (view, gaps) -> state().warnIncomplete(view, gaps));
+            services.catalog(),
+            services.jobs(),
+            services.statistics(),
+            services.backends(),
+            session,
+            (view, gaps) -> state().warnIncomplete(view, gaps));
     this.state =
         new SessionState(
             services.system(),
@@ -113,7 +134,7 @@ public final class SessionResources {
     nested = statements;
     plPgSql = language;
     routines.register("plpgsql", language);
-    routines.queryBy(statements);
+    routines.queryBy(statements::query);
   }
 
   public NestedStatements nested() {
@@ -132,6 +153,7 @@ public final class SessionResources {
     return sequences;
   }
 
+  @Override
   public SessionRoutines routines() {
     return routines;
   }
@@ -152,7 +174,7 @@ public final class SessionResources {
     return notifications;
   }
 
-  SessionReplication replication() {
+  ChangeStreams.Replication replication() {
     return replication;
   }
 
@@ -163,6 +185,10 @@ public final class SessionResources {
     if (transaction.status() != SessionTransaction.Status.IDLE) {
       transaction.seen();
     }
+  }
+
+  SnapshotSharing snapshots() {
+    return snapshots;
   }
 
   SessionSignals signals() {
@@ -187,7 +213,19 @@ public final class SessionResources {
     return locks;
   }
 
-  /** For whom the system tables and catalog functions answer. */
+  @Override
+  public EvaluationContext evaluation(List<@Nullable Object> parameters) {
+    return new SessionEvaluation(
+        session,
+        services.transactions(),
+        services.clock(),
+        services.random(),
+        transaction,
+        this,
+        parameters);
+  }
+
+  @Override
   public SystemContext systemContext() {
     return new SystemContext(
         transaction.catalog(),

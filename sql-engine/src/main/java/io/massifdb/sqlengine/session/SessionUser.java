@@ -10,6 +10,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.authorization.Authorizer;
 import io.massifdb.sqlengine.authorization.CatalogPast;
 import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.SettingDefinition;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -23,8 +24,7 @@ import org.jspecify.annotations.Nullable;
  * that he came with, for as long as his session lasts. Confined to the session's thread.
  */
 public final class SessionUser {
-  public static final String ROLE = "role";
-  public static final String SESSION = "session_authorization";
+
   static final String NONE = "none";
 
   private final String login;
@@ -60,12 +60,12 @@ public final class SessionUser {
     this.settings = settings;
     this.catalog = catalog;
     settings.askForSuperuser(() -> rights().isUnrestricted());
-    settings.fix(SESSION, login);
+    settings.fix(SettingDefinition.SESSION, login);
   }
 
   /** {@code session_user}. */
   public String session() {
-    return settings.get(SESSION);
+    return settings.get(SettingDefinition.SESSION);
   }
 
   /** {@code current_user}. */
@@ -77,7 +77,7 @@ public final class SessionUser {
   private String outer() {
     if (currentVersion != settings.version()) {
       currentVersion = settings.version();
-      String role = settings.get(ROLE);
+      String role = settings.get(SettingDefinition.ROLE);
       current = role.equals(NONE) ? session() : role;
     }
     return current;
@@ -184,27 +184,27 @@ public final class SessionUser {
 
   /** SET ROLE; null for its default. */
   void setRole(@Nullable String value, boolean local) {
-    requireNoDefiner(ROLE);
+    requireNoDefiner(SettingDefinition.ROLE);
     String role = value == null ? NONE : value;
     if (!role.equals(NONE) && !role.equals(session())) {
       Authorizer.checkSetRole(rightsOf(session()), existing(role));
       assumed.put(role, existing(role).id());
     }
-    settings.set(ROLE, role, local);
+    settings.set(SettingDefinition.ROLE, role, local);
     settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
   }
 
   /** SET SESSION AUTHORIZATION; null for who logged in. */
   void setSession(@Nullable String value, boolean local) {
-    requireNoDefiner(SESSION);
+    requireNoDefiner(SettingDefinition.SESSION);
     String user = value == null ? login : value;
     if (!user.equals(login)) {
       long id = existing(user).id();
       Authorizer.checkSetSessionAuthorization(rightsOf(login));
       assumed.put(user, id);
     }
-    settings.set(ROLE, NONE, local);
-    settings.set(SESSION, user, local);
+    settings.set(SettingDefinition.ROLE, NONE, local);
+    settings.set(SettingDefinition.SESSION, user, local);
     settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
   }
 
@@ -217,13 +217,8 @@ public final class SessionUser {
                 SqlState.INVALID_PARAMETER_VALUE, "role \"" + name + "\" does not exist"));
   }
 
-  /** Whether a setting is one of those that say who the user is. */
-  public static boolean isSetting(String name) {
-    return name.equalsIgnoreCase(ROLE) || name.equalsIgnoreCase(SESSION);
-  }
-
   public void set(String name, @Nullable String value, boolean local) {
-    if (name.equalsIgnoreCase(ROLE)) {
+    if (name.equalsIgnoreCase(SettingDefinition.ROLE)) {
       setRole(value, local);
     } else {
       setSession(value, local);

@@ -4,7 +4,9 @@ import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
 import io.massifdb.sqlengine.backup.JobCommands;
+import io.massifdb.sqlengine.constraint.CheckTableCommand;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
+import io.massifdb.sqlengine.copy.BulkLoads;
 import io.massifdb.sqlengine.copy.CopyRunner;
 import io.massifdb.sqlengine.copy.CopySubprotocol;
 import io.massifdb.sqlengine.cursor.CursorCommands;
@@ -14,17 +16,23 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
 import io.massifdb.sqlengine.execution.StatementRetries;
 import io.massifdb.sqlengine.explain.ExplainCommand;
+import io.massifdb.sqlengine.largeobject.LargeObjectOwners;
 import io.massifdb.sqlengine.nested.NestedStatements;
+import io.massifdb.sqlengine.plancache.SessionPlans;
 import io.massifdb.sqlengine.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.prepared.ExtendedQueries;
 import io.massifdb.sqlengine.prepared.PreparedCommands;
 import io.massifdb.sqlengine.prepared.PreparedStatement;
 import io.massifdb.sqlengine.prepared.StatementDescriber;
 import io.massifdb.sqlengine.prepared.StatementPreparer;
+import io.massifdb.sqlengine.replication.record.DdlJournal;
 import io.massifdb.sqlengine.routine.CallCommand;
 import io.massifdb.sqlengine.routine.SqlLanguage;
+import io.massifdb.sqlengine.schemachange.DatabaseUse;
 import io.massifdb.sqlengine.schemachange.DdlCommit;
 import io.massifdb.sqlengine.schemachange.DdlContexts;
+import io.massifdb.sqlengine.schemachange.DdlDispatcher;
+import io.massifdb.sqlengine.schemachange.DdlRows;
 import io.massifdb.sqlengine.schemachange.DdlRunner;
 import io.massifdb.sqlengine.schemachange.ShowJobsCommand;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
@@ -32,11 +40,11 @@ import io.massifdb.sqlengine.settings.ClusterSettingCommands;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingCommands;
 import io.massifdb.sqlengine.settings.Timeouts;
+import io.massifdb.sqlengine.statistics.AnalyzeCommand;
 import io.massifdb.sqlengine.transaction.Attempts;
 import io.massifdb.sqlengine.transaction.RetryUndo;
 import io.massifdb.sqlengine.transaction.SessionCommit;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlengine.transaction.Speculations;
 import io.massifdb.sqlengine.transaction.TableLocks;
 import io.massifdb.sqlengine.transaction.TransactionCommands;
@@ -72,7 +80,11 @@ final class SessionWiring {
     admission = new SessionAdmission(services.admission(), interruption, transaction.waits());
     attempts =
         new Attempts(
-            services,
+            services.catalog(),
+            services.backends(),
+            services.metrics(),
+            services.clock(),
+            services.random(),
             writer,
             transaction,
             portals,
@@ -88,14 +100,22 @@ final class SessionWiring {
     var watch =
         new StatementWatch(
             session.statement(),
-            new StatementListeners(services, opening, resources, processId),
+            new StatementListeners(
+                services.catalog(),
+                services.metrics(),
+                services.telemetry(),
+                session,
+                transaction,
+                resources.statistics(),
+                processId),
             writer,
             services.clock());
     attempts.onRetry(watch::retried);
     lifecycle =
         new StatementLifecycle(
             resources.sequences(),
-            services,
+            services.catalog(),
+            services.clock(),
             writer,
             transaction,
             interruption,
@@ -106,12 +126,49 @@ final class SessionWiring {
             round,
             watch);
 
-    transaction.locks().client().connect(session, services, processId, lifecycle);
+    transaction
+        .locks()
+        .client()
+        .connect(
+            databaseId,
+            interruption,
+            () -> {
+              var _ = services.backends().local().terminate(processId);
+            },
+            lifecycle::showWait,
+            services.clock());
 
     // Queries and DML.
     var executor =
         new PlanExecutor(
-            session, services, transaction, resources, new StatementRetries(transaction, attempts));
+            session,
+            services.catalog(),
+            services.history(),
+            services.planner(),
+            services.rowIds(),
+            services.memory(),
+            services.flows(),
+            services.settings(),
+            transaction,
+            resources,
+            new SessionPlans(
+                session,
+                services.planner(),
+                services.plans(),
+                services.flows(),
+                services.settings(),
+                services.clock(),
+                transaction,
+                resources::evaluation),
+            new BulkLoads(
+                session,
+                services.transactions(),
+                services.catalog(),
+                services.ranges(),
+                services.spill(),
+                services.settings(),
+                transaction),
+            new StatementRetries(transaction, attempts));
     resources.routines().spoolBy(executor::spool);
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =
@@ -121,28 +178,95 @@ final class SessionWiring {
             attempts,
             opener,
             executor,
-            new Speculations(session, services, transaction));
-    var preparer = new StatementPreparer(services, databaseId, lifecycle, opener, executor.plans());
-    var describer = new StatementDescriber(writer, opener, executor.plans(), statements, portals);
+            new Speculations(session, services.plans(), services.clock(), transaction));
+    var preparer =
+        new StatementPreparer(services.catalog(), databaseId, lifecycle, opener, executor.plans());
+    var describer =
+        new StatementDescriber(
+            writer, opener, executor.plans(), statements, portals, services.backups());
     var cursors =
-        new CursorCommands(services, writer, transaction, portals, preparer, describer, executor);
+        new CursorCommands(
+            services.memory(),
+            services.spill(),
+            services.clock(),
+            writer,
+            transaction,
+            portals,
+            preparer,
+            describer,
+            executor);
 
     // DDL and the commit.
-    var contexts = new DdlContexts(session, services, transaction, executor.own());
-    var ddl = new DdlRunner(session, services, writer, transaction, attempts, executor, contexts);
+    var contexts =
+        new DdlContexts(
+            session,
+            services.catalog(),
+            services.planner(),
+            services.version(),
+            transaction,
+            executor.own());
+    var journal = new DdlJournal(transaction, executor, services.spill(), writer);
+    var ddl =
+        new DdlRunner(
+            session,
+            services.catalog(),
+            services.backups(),
+            services.planner(),
+            services.ranges(),
+            services.version(),
+            services.settings(),
+            writer,
+            transaction,
+            attempts,
+            executor,
+            contexts,
+            new DdlDispatcher(
+                transaction, executor, services.ranges(), services.version(), services.random()),
+            journal,
+            new DdlRows(
+                services.catalog(),
+                services.planner(),
+                services.version(),
+                transaction,
+                executor,
+                contexts,
+                journal),
+            new DatabaseUse(services.backends(), services.clock(), interruption::check),
+            new LargeObjectOwners(services.history(), services.settings(), transaction));
     var deferred = new DeferredChecks(executor.own(), transaction, session);
-    temporary = new TemporaryTables(session, services, transaction, executor.own(), contexts);
+    temporary =
+        new TemporaryTables(
+            session,
+            services.transactions(),
+            services.catalog(),
+            services.planner(),
+            services.spill(),
+            services.clock(),
+            transaction,
+            executor.own(),
+            contexts);
     commit =
         new SessionCommit(
             session,
-            services,
+            services.catalog(),
+            services.backends(),
             transaction,
             round,
             admission::commitBegins,
             cursors,
             temporary,
             deferred,
-            new DdlCommit(session, services, transaction, executor),
+            new DdlCommit(
+                session,
+                services.transactions(),
+                services.catalog(),
+                services.planner(),
+                services.usage(),
+                services.sequences(),
+                services.spill(),
+                services.clock(),
+                transaction,
+                executor),
             resources.notifications());
 
     // Commands.
@@ -164,12 +288,12 @@ final class SessionWiring {
                 cursors,
                 deferred,
                 new TableLocks(session, transaction, executor),
-                new SnapshotSharing(session.databaseId(), services, transaction)),
+                resources.snapshots()),
             new SettingCommands(
                 writer, rows, transaction, settings, session.user(), resources.tokens()),
             new PreparedCommands(
                 session,
-                services,
+                services.catalog(),
                 writer,
                 rows,
                 transaction,
@@ -181,22 +305,59 @@ final class SessionWiring {
                 portalRunner),
             cursors,
             new MaintenanceCommands(
-                session,
-                services,
+                () ->
+                    new AnalyzeCommand(
+                        session,
+                        services.planner(),
+                        services.statistics(),
+                        services.sampler(),
+                        services.usage(),
+                        transaction),
+                check ->
+                    new CheckTableCommand(
+                        session,
+                        services.transactions(),
+                        services.planner(),
+                        services.plans(),
+                        services.rowIds(),
+                        services.spill(),
+                        transaction,
+                        attempts,
+                        executor,
+                        check),
+                writer,
+                rows,
+                transaction,
+                contexts),
+            new ExplainCommand(
+                services.planner(),
+                services.clock(),
                 writer,
                 rows,
                 transaction,
                 attempts,
-                resources,
                 executor,
-                contexts),
-            new ExplainCommand(services, writer, rows, transaction, attempts, executor, commit),
+                commit),
             new DiscardCommand(
                 session, writer, transaction, resources, statements, portals, commit, temporary),
-            new ClusterSettingCommands(services, writer, rows, transaction),
-            new ShowJobsCommand(services, writer, rows, session.user()),
-            new JobCommands(session, services, writer, transaction, executor),
-            new CallCommand(writer, transaction, executor, resources),
+            new ClusterSettingCommands(
+                services.version(),
+                services.settings(),
+                services.storedSettings(),
+                writer,
+                rows,
+                transaction),
+            new ShowJobsCommand(services.catalog(), services.jobs(), writer, rows, session.user()),
+            new JobCommands(
+                session,
+                services.catalog(),
+                services.jobs(),
+                services.backups(),
+                services.version(),
+                writer,
+                transaction,
+                executor),
+            new CallCommand(writer, transaction, executor, resources::nested),
             copyRunner);
 
     // The protocol.
@@ -232,7 +393,7 @@ final class SessionWiring {
             writer, transaction, runner, lifecycle, executor, copy, portals, settings);
     extended =
         new ExtendedQueries(
-            services,
+            services.clock(),
             writer,
             transaction,
             runner,

@@ -14,12 +14,11 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.backend.ClusterBackends;
-import io.massifdb.sqlengine.backup.Backups;
+import io.massifdb.sqlengine.backup.BackupStatements;
 import io.massifdb.sqlengine.history.History;
 import io.massifdb.sqlengine.notification.NotificationHub;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
-import io.massifdb.sqlengine.replication.slot.Slots;
 import io.massifdb.sqlengine.sequence.SequenceStore;
 import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.TableSampler;
@@ -33,9 +32,9 @@ public record SqlServices(
     TransactionCoordinator transactions,
     CatalogStore catalog,
     History history,
-    Slots slots,
+    ChangeStreams streams,
     Jobs jobs,
-    Backups backups,
+    BackupStatements backups,
     StatementPlanner planner,
     PlanCache plans,
     StatisticsStore statistics,
@@ -64,7 +63,7 @@ public record SqlServices(
         transactions,
         catalog,
         history,
-        slots,
+        streams,
         jobs,
         backups,
         planner,

@@ -1,11 +1,12 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.backend.ShownActivity;
 import io.massifdb.sqlengine.sequence.SessionSequences;
 import io.massifdb.sqlengine.settings.Timeouts;
@@ -22,9 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** What surrounds every statement: timeouts, cancellation, retries, listeners, shown activity. */
 public final class StatementLifecycle {
   private final SessionSequences sequences;
-  private final SqlServices services;
+  private final CatalogStore catalog;
+  private final Clock clock;
   private final StatementWatch watch;
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final Interruption interruption;
   private final Attempts attempts;
@@ -38,8 +40,9 @@ public final class StatementLifecycle {
 
   StatementLifecycle(
       SessionSequences sequences,
-      SqlServices services,
-      MessageWriter writer,
+      CatalogStore catalog,
+      Clock clock,
+      ResultSink results,
       SessionTransaction transaction,
       Interruption interruption,
       Attempts attempts,
@@ -50,8 +53,9 @@ public final class StatementLifecycle {
       StatementWatch watch) {
     this.watch = watch;
     this.sequences = sequences;
-    this.services = services;
-    this.writer = writer;
+    this.catalog = catalog;
+    this.clock = clock;
+    this.results = results;
     this.transaction = transaction;
     this.interruption = interruption;
     this.attempts = attempts;
@@ -82,7 +86,7 @@ public final class StatementLifecycle {
   }
 
   public void parsedNotices(ParsedStatement statement) {
-    statement.notices().forEach(text -> writer.notice("NOTICE", "42622", text));
+    statement.notices().forEach(text -> results.notice("NOTICE", "42622", text));
   }
 
   /** Says how often the next statement will be repeated at once, for those who want to know. */
@@ -112,7 +116,7 @@ public final class StatementLifecycle {
       transaction.audit().statementSucceeded();
       tokens.report();
       if (transaction.inBlock()) {
-        var _ = transaction.beganMicros(services.nowMicros());
+        var _ = transaction.beganMicros(clock.wallMillis() * 1000);
       }
     } catch (RuntimeException | Error e) {
       watch.end(e);
@@ -174,7 +178,7 @@ public final class StatementLifecycle {
       return;
     }
     activity.resumes();
-    watch.begin(watch.statement().sql(), true, services.clock().monotonicNanos());
+    watch.begin(watch.statement().sql(), true, clock.monotonicNanos());
     try {
       attempts.commitImplicit();
     } catch (RuntimeException | Error e) {
@@ -193,7 +197,7 @@ public final class StatementLifecycle {
     transaction.clearCancel();
     interruption.begin(sql);
     Clock.Timer timeout = startTimeout();
-    long started = services.clock().monotonicNanos();
+    long started = clock.monotonicNanos();
     preparing = sql;
     try {
       return step.get();
@@ -201,7 +205,7 @@ public final class StatementLifecycle {
       SqlException reason = interruption.reason();
       SqlException error =
           reason == null
-              ? StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE)
+              ? StatementErrors.sql(e, catalog.latest(), EvaluationContext.NONE)
               : reason;
       if (!watch.isRunning()) {
         watch.begin(sql, false, started);
@@ -226,7 +230,7 @@ public final class StatementLifecycle {
     transaction.clearCancel();
     interruption.begin(sql);
     activity.begins(sql);
-    long now = services.clock().monotonicNanos();
+    long now = clock.monotonicNanos();
     if (transaction.status() == SessionTransaction.Status.IDLE) {
       timeouts.transactionBegins(now);
     }
@@ -273,6 +277,6 @@ public final class StatementLifecycle {
 
   /** Stops the running statement at its timeout, unless the caller cancels the timer. */
   public Clock.Timer startTimeout() {
-    return interruption.stopAfter(timeouts.statement(services.clock().monotonicNanos()));
+    return interruption.stopAfter(timeouts.statement(clock.monotonicNanos()));
   }
 }

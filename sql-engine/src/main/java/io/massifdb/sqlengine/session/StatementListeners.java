@@ -1,7 +1,11 @@
 package io.massifdb.sqlengine.session;
 
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.telemetry.SlowStatements;
 import io.massifdb.sqlengine.telemetry.StatementTrace;
+import io.massifdb.sqlengine.telemetry.Telemetry;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.usage.SessionStatistics;
 import io.massifdb.sqlengine.usage.SessionUsage;
 import org.jspecify.annotations.Nullable;
@@ -18,15 +22,21 @@ final class StatementListeners {
   private final SessionStatistics statistics;
 
   StatementListeners(
-      SqlServices services, SessionOpening opening, SessionResources resources, int processId) {
+      CatalogStore catalog,
+      Metrics nodeMetrics,
+      Telemetry telemetry,
+      SessionContext session,
+      SessionTransaction transaction,
+      SessionStatistics statistics,
+      int processId) {
     trace =
-        services.telemetry().tracer().isOn()
-            ? new StatementTrace(services, opening.context(), opening.transaction(), processId)
+        telemetry.tracer().isOn()
+            ? new StatementTrace(catalog, telemetry, session, transaction, processId)
             : null;
-    slow = new SlowStatements(services, opening.context(), processId);
-    metrics = new StatementMetrics(services.metrics(), opening.transaction());
-    usage = opening.context().usage();
-    statistics = resources.statistics();
+    slow = new SlowStatements(catalog, session, processId);
+    metrics = new StatementMetrics(nodeMetrics, transaction);
+    usage = session.usage();
+    this.statistics = statistics;
   }
 
   /** The next statements are parts of this text, which has the comments around them too. */

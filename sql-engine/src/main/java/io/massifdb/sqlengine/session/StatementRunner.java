@@ -6,7 +6,7 @@ import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.datetime.IntervalParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.cursor.Portal;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * PortalRunner}, DDL to {@link DdlRunner} and all else to {@link CommandRunner}.
  */
 public final class StatementRunner {
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final TransactionOpener opener;
   private final PlanExecutor executor;
@@ -39,14 +39,14 @@ public final class StatementRunner {
   private final SessionPlans plans;
 
   StatementRunner(
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       TransactionOpener opener,
       PlanExecutor executor,
       PortalRunner portalRunner,
       DdlRunner ddl,
       CommandRunner commands) {
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.opener = opener;
     this.executor = executor;
@@ -121,11 +121,11 @@ public final class StatementRunner {
   public void runPortal(Portal portal, ParsedStatement parsed, int maxRows) {
     if (portal.isFinished()) {
       // As PostgreSQL: a finished portal gives no more rows.
-      writer.commandComplete("SELECT 0");
+      results.commandComplete("SELECT 0");
       return;
     }
     if (!StatementKinds.isPlanned(parsed.statement())) {
-      runCommand(parsed, Arguments.of(portal), false);
+      runCommand(parsed, portal.arguments(), false);
       portal.finish();
       return;
     }

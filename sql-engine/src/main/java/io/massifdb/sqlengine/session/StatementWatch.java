@@ -1,23 +1,23 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import org.jspecify.annotations.Nullable;
 
 /** Measures the statements of a session and tells the listeners. Confined to its thread. */
 final class StatementWatch {
   private final RunningStatement statement;
   private final StatementListeners listeners;
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final Clock clock;
   private boolean running;
   private long rowsBefore;
 
   StatementWatch(
-      RunningStatement statement, StatementListeners listeners, MessageWriter writer, Clock clock) {
+      RunningStatement statement, StatementListeners listeners, ResultSink results, Clock clock) {
     this.statement = statement;
     this.listeners = listeners;
-    this.writer = writer;
+    this.results = results;
     this.clock = clock;
   }
 
@@ -36,16 +36,16 @@ final class StatementWatch {
   void begin(String sql, boolean remainder, long startedNanos) {
     end(null);
     statement.begin(sql, remainder, startedNanos);
-    rowsBefore = writer.rows();
-    var _ = writer.takeTag();
+    rowsBefore = results.rows();
+    var _ = results.takeTag();
     running = true;
     listeners.begins(statement);
   }
 
   void retried(RuntimeException conflict) {
     statement.retried(conflict);
-    rowsBefore = writer.rows();
-    var _ = writer.takeTag();
+    rowsBefore = results.rows();
+    var _ = results.takeTag();
   }
 
   /** Does nothing when no statement runs. */
@@ -61,9 +61,9 @@ final class StatementWatch {
 
   /** The number that ends the command tag; of a portal that is read in pieces, this piece. */
   private long rows() {
-    String tag = writer.takeTag();
+    String tag = results.takeTag();
     if (tag == null || statement.isRemainder()) {
-      return writer.rows() - rowsBefore;
+      return results.rows() - rowsBefore;
     }
     int from = tag.lastIndexOf(' ') + 1;
     boolean counts = from < tag.length() && Character.isDigit(tag.charAt(from));

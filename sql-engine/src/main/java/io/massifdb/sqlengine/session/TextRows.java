@@ -1,17 +1,16 @@
 package io.massifdb.sqlengine.session;
 
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
-import java.nio.charset.StandardCharsets;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import java.util.List;
 
 /** Writes the result of a command whose columns are all text. */
 public final class TextRows {
-  private final MessageWriter writer;
+  private final ResultSink results;
 
-  TextRows(MessageWriter writer) {
-    this.writer = writer;
+  TextRows(ResultSink results) {
+    this.results = results;
   }
 
   public static Column column(String name) {
@@ -23,15 +22,15 @@ public final class TextRows {
    */
   public void describe(List<Column> columns, boolean describeRows) {
     if (describeRows && !columns.isEmpty()) {
-      writer.rowDescription(columns);
+      results.rowDescription(columns);
     }
   }
 
   public void row(String... values) {
-    writer.beginRow(values.length);
+    results.beginRow(values.length);
     for (String value : values) {
-      writer.value(value.getBytes(StandardCharsets.UTF_8));
+      results.value(results.encoding().encode(value));
     }
-    writer.endRow();
+    results.endRow();
   }
 }

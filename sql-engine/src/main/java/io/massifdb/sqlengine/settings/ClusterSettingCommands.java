@@ -1,13 +1,14 @@
 package io.massifdb.sqlengine.settings;
 
+import io.massifdb.cluster.settings.StoredSettings;
+import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.ClusterSettings;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Statement.ClusterSettingStatement;
@@ -27,15 +28,24 @@ public final class ClusterSettingCommands {
   private static final String VERSION = "version";
   private static final String NEWEST = Integer.toString(VersionRange.THIS_BUILD.newest());
 
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final ClusterVersion clusterVersion;
+  private final ClusterSettings settings;
+  private final StoredSettings storedSettings;
+  private final ResultSink results;
   private final TextRows rows;
   private final SessionTransaction transaction;
 
   public ClusterSettingCommands(
-      SqlServices services, MessageWriter writer, TextRows rows, SessionTransaction transaction) {
-    this.services = services;
-    this.writer = writer;
+      ClusterVersion clusterVersion,
+      ClusterSettings settings,
+      StoredSettings storedSettings,
+      ResultSink results,
+      TextRows rows,
+      SessionTransaction transaction) {
+    this.clusterVersion = clusterVersion;
+    this.settings = settings;
+    this.storedSettings = storedSettings;
+    this.results = results;
     this.rows = rows;
     this.transaction = transaction;
   }
@@ -51,13 +61,14 @@ public final class ClusterSettingCommands {
   }
 
   /** What this node goes by, ordered by name. */
-  public static List<ClusterSettingRow> rows(SqlServices services) {
+  public static List<ClusterSettingRow> rows(
+      ClusterVersion clusterVersion, ClusterSettings settings) {
     List<ClusterSettingRow> all = new ArrayList<>();
-    services.settings().all().forEach(setting -> all.add(row(setting, services.settings())));
+    settings.all().forEach(setting -> all.add(row(setting, settings)));
     all.add(
         new ClusterSettingRow(
             VERSION,
-            Integer.toString(services.version().active()),
+            Integer.toString(clusterVersion.active()),
             "version",
             "cluster",
             NEWEST,
@@ -93,8 +104,8 @@ public final class ClusterSettingCommands {
   /** A plain SET takes any name with a dot, so a forgotten CLUSTER SETTING is no error. */
   public void warnIfNamed(String variable) {
     if (variable.contains(".")
-        && services.settings().all().stream().anyMatch(it -> it.name().equals(variable))) {
-      writer.notice(
+        && settings.all().stream().anyMatch(it -> it.name().equals(variable))) {
+      results.notice(
           "WARNING",
           "01000",
           "SET does not change the cluster setting \"" + variable + "\"; use SET CLUSTER SETTING");
@@ -110,18 +121,18 @@ public final class ClusterSettingCommands {
     if (name.equals(VERSION)) {
       setVersion(value);
     } else if (value == null) {
-      services.storedSettings().reset(name);
+      storedSettings.reset(name);
     } else {
-      services.storedSettings().set(name, value);
+      storedSettings.set(name, value);
     }
-    writer.commandComplete(command);
+    results.commandComplete(command);
   }
 
   private void setVersion(@Nullable String value) {
-    int active = services.version().active();
+    int active = clusterVersion.active();
     for (int version = active; version <= VersionRange.THIS_BUILD.newest(); version++) {
       if (Integer.toString(version).equals(value)) {
-        services.version().finalizeUpgrade(version);
+        clusterVersion.finalizeUpgrade(version);
         return;
       }
     }
@@ -135,10 +146,10 @@ public final class ClusterSettingCommands {
   private void show(ClusterSettingStatement.Show show, boolean describeRows) {
     String name = show.name();
     if (name != null && !name.equals(VERSION)) {
-      var _ = services.storedSettings().named(name);
+      var _ = storedSettings.named(name);
     }
     rows.describe(columns(show), describeRows);
-    for (ClusterSettingRow row : rows(services)) {
+    for (ClusterSettingRow row : rows(clusterVersion, settings)) {
       if (name == null) {
         rows.row(
             row.name(),
@@ -151,6 +162,6 @@ public final class ClusterSettingCommands {
         rows.row(row.value());
       }
     }
-    writer.commandComplete("SHOW");
+    results.commandComplete("SHOW");
   }
 }

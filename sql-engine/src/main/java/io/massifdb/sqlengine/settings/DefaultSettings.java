@@ -11,7 +11,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.PostgresSetting;
-import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +36,7 @@ public final class DefaultSettings {
     }
     List<String> values = statement.values();
     String value = values == null ? null : SessionSettings.joined(name, values);
-    if (value != null && definition != null && !SessionUser.isSetting(name)) {
+    if (value != null && definition != null && !SettingDefinition.namesUser(name)) {
       var _ = definition.normalise(value);
     }
     if (!context.rights().isUnrestricted()) {

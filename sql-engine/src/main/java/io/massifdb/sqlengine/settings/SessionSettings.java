@@ -9,7 +9,6 @@ import io.massifdb.expression.datetime.DateStyle;
 import io.massifdb.expression.datetime.IntervalStyle;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.sqlengine.session.SessionUser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -229,7 +228,7 @@ public final class SessionSettings {
     for (String name : Map.copyOf(values).keySet()) {
       SettingDefinition definition = definition(name);
       boolean changes = definition == null || definition.kind() != SettingDefinition.Kind.FIXED;
-      if (changes && !SessionUser.isSetting(name)) {
+      if (changes && !SettingDefinition.namesUser(name)) {
         set(name, null, false);
       }
     }

@@ -89,7 +89,7 @@ public final class SessionStart {
   }
 
   private void apply(String name, String value) {
-    if (!SessionUser.isSetting(name)) {
+    if (!SettingDefinition.namesUser(name)) {
       settings.startWith(name, value);
     }
   }
@@ -99,7 +99,7 @@ public final class SessionStart {
     Map<String, String> given = new LinkedHashMap<>(parameters);
     given.putAll(StartupOptions.parse(given.getOrDefault("options", "")));
     defaults.forEach((name, value) -> {
-      if (SessionUser.isSetting(name) && !given.containsKey(name)) {
+      if (SettingDefinition.namesUser(name) && !given.containsKey(name)) {
         try {
           user.set(name, value, false);
         } catch (SqlException _) {
@@ -108,7 +108,7 @@ public final class SessionStart {
       }
     });
     given.forEach((name, value) -> {
-      if (SessionUser.isSetting(name)) {
+      if (SettingDefinition.namesUser(name)) {
         user.set(name, value, false);
       }
     });

@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.settings;
 
 import io.massifdb.expression.ignored.Ignored;
-import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.MessageWriter.Column;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.session.SessionUser;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** SET, RESET and SHOW. */
 public final class SettingCommands {
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final TextRows rows;
   private final SessionTransaction transaction;
   private final SessionSettings settings;
@@ -22,13 +22,13 @@ public final class SettingCommands {
   private final TransactionTokens tokens;
 
   public SettingCommands(
-      MessageWriter writer,
+      ResultSink results,
       TextRows rows,
       SessionTransaction transaction,
       SessionSettings settings,
       SessionUser user,
       TransactionTokens tokens) {
-    this.writer = writer;
+    this.results = results;
     this.rows = rows;
     this.transaction = transaction;
     this.settings = settings;
@@ -40,7 +40,7 @@ public final class SettingCommands {
     transaction.ensure();
     List<String> values = set.values();
     switch (set.name().toLowerCase(Locale.ROOT)) {
-      case SessionUser.ROLE, SessionUser.SESSION -> setUser(set);
+      case SettingDefinition.ROLE, SettingDefinition.SESSION -> setUser(set);
       case "transaction_isolation" -> {
         if (values != null) {
           transaction.setModes(new Statement.TransactionModes(values.getFirst(), null, null));
@@ -60,11 +60,11 @@ public final class SettingCommands {
             values == null ? null : SessionSettings.joined(set.name(), values),
             set.local());
         if (values != null && !settings.maySet(set.name())) {
-          writer.ignored(Ignored.SUPERUSER_SETTING.of("parameter", set.name()));
+          results.ignored(Ignored.SUPERUSER_SETTING.of("parameter", set.name()));
         }
       }
     }
-    writer.commandComplete("SET");
+    results.commandComplete("SET");
   }
 
   private void setUser(Statement.SetVariable set) {
@@ -81,12 +81,12 @@ public final class SettingCommands {
     transaction.ensure();
     if (name == null) {
       settings.resetAll();
-    } else if (SessionUser.isSetting(name)) {
+    } else if (SettingDefinition.namesUser(name)) {
       user.set(name, null, false);
     } else {
       settings.set(name, null, false);
     }
-    writer.commandComplete("RESET");
+    results.commandComplete("RESET");
   }
 
   public void show(String name, boolean describeRows) {
@@ -96,7 +96,7 @@ public final class SettingCommands {
       for (SettingDefinition definition : SettingDefinition.all()) {
         rows.row(definition.name(), settings.show(definition.name()), definition.description());
       }
-      writer.commandComplete("SHOW");
+      results.commandComplete("SHOW");
       return;
     }
 
@@ -104,7 +104,7 @@ public final class SettingCommands {
     String value = settings.show(name);
     rows.describe(columns(name), describeRows);
     rows.row(value);
-    writer.commandComplete("SHOW");
+    results.commandComplete("SHOW");
   }
 
   /** The columns of SHOW. */

@@ -10,7 +10,6 @@ import io.massifdb.expression.function.trigram.Similarity;
 import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.kvapi.trace.TraceParent;
-import io.massifdb.sqlengine.transaction.TransactionTokens;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -38,6 +37,10 @@ public record SettingDefinition(
     String description) {
 
   public static final String SLOW_STATEMENTS = "log_min_duration_statement";
+  public static final String ROLE = "role";
+  public static final String SESSION = "session_authorization";
+  public static final String REPORT_TRANSACTION_TOKEN = "massif.report_transaction_token";
+  public static final String TRANSACTION_TOKEN = "massif.transaction_token";
   public static final String PLAN_CACHE_MODE = "plan_cache_mode";
   public static final String TRACE_PARENT = "traceparent";
 
@@ -177,13 +180,13 @@ public record SettingDefinition(
         "ms",
         "Longest idle time outside a transaction, after which the session ends; 0 = none");
     define(
-        TransactionTokens.REPORT,
+        REPORT_TRANSACTION_TOKEN,
         Kind.BOOLEAN,
         "off",
         false,
         null,
         "Tell the token of a transaction as soon as it has one");
-    fixed(TransactionTokens.TOKEN, "", false, "Token of this transaction, once it has written");
+    fixed(TRANSACTION_TOKEN, "", false, "Token of this transaction, once it has written");
     define("lock_timeout", Kind.INTEGER, "0", false, "ms", "Longest wait for a lock; 0 = none");
     define(
         "idle_in_transaction_session_timeout",
@@ -192,7 +195,13 @@ public record SettingDefinition(
         false,
         "ms",
         "Longest idle time in a transaction, after which the session ends; 0 = none");
-    define("check_function_bodies", Kind.BOOLEAN, "on", false, null, "No effect");
+    define(
+        "check_function_bodies",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Check the body of a routine when it is defined");
     define("synchronize_seqscans", Kind.BOOLEAN, "on", false, null, "No effect");
     define(
         "row_security",
@@ -503,5 +512,10 @@ public record SettingDefinition(
     return new SqlException(
         SqlState.INVALID_PARAMETER_VALUE,
         "invalid value for parameter \"" + name + "\": \"" + value + "\"");
+  }
+
+  /** Whether a setting is one of those that say who the user is. */
+  public static boolean namesUser(String name) {
+    return name.equalsIgnoreCase(ROLE) || name.equalsIgnoreCase(SESSION);
   }
 }

@@ -10,11 +10,12 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.authorization.Authorizer;
+import io.massifdb.sqlengine.plancache.StatementPlanner;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.usage.NodeUsage;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,14 +28,25 @@ import org.jspecify.annotations.Nullable;
 /** ANALYZE: looks at tables now, of all when none is named. */
 public final class AnalyzeCommand {
   private final SessionContext session;
-  private final SqlServices services;
+  private final StatementPlanner planner;
+  private final StatisticsStore statistics;
+  private final TableSampler sampler;
+  private final NodeUsage usage;
   private final SessionTransaction transaction;
   private final CatalogSnapshot catalog;
 
   public AnalyzeCommand(
-      SessionContext session, SqlServices services, SessionTransaction transaction) {
+      SessionContext session,
+      StatementPlanner planner,
+      StatisticsStore statistics,
+      TableSampler sampler,
+      NodeUsage usage,
+      SessionTransaction transaction) {
     this.session = session;
-    this.services = services;
+    this.planner = planner;
+    this.statistics = statistics;
+    this.sampler = sampler;
+    this.usage = usage;
     this.transaction = transaction;
     this.catalog = transaction.catalog();
   }
@@ -42,7 +54,7 @@ public final class AnalyzeCommand {
   /**
    * Skips, with a warning, the tables that belong neither to the user nor to the user's database.
    */
-  public void run(Statement.Analyze analyze, MessageWriter writer) {
+  public void run(Statement.Analyze analyze, ResultSink results) {
     List<TableDescriptor> tables = new ArrayList<>();
     Set<Long> named = new HashSet<>();
     for (SqlIdentifier name : analyze.tables()) {
@@ -59,7 +71,7 @@ public final class AnalyzeCommand {
     List<Long> analyzed = new ArrayList<>();
     for (TableDescriptor table : tables) {
       if (!Authorizer.mayAnalyze(rights, table)) {
-        writer.notice(
+        results.notice(
             "WARNING",
             "01000",
             "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
@@ -72,7 +84,7 @@ public final class AnalyzeCommand {
               analyze.skipsLocked(),
               reason -> {
                 if (named.contains(table.id())) {
-                  writer.notice(
+                  results.notice(
                       "WARNING",
                       "01000",
                       "skipping %s of \"%s\" --- %s"
@@ -83,21 +95,16 @@ public final class AnalyzeCommand {
       if (locked == null) {
         continue;
       }
-      services
-          .statistics()
-          .put(
-              table.id(),
-              services
-                  .sampler()
-                  .sample(
-                      services.planner().indexedLayout(locked, transaction.catalog()),
-                      session.interruption()::check));
+      statistics.put(
+          table.id(),
+          sampler.sample(
+              planner.indexedLayout(locked, transaction.catalog()), session.interruption()::check));
       analyzed.add(table.id());
       if (!transaction.inBlock()) {
         transaction.locks().owner().releaseTo(mark);
       }
     }
-    services.usage().analyzed(analyzed, /* automatically= */ false);
+    usage.analyzed(analyzed, /* automatically= */ false);
   }
 
   /** Returns the table as it is then, or null if it is skipped. */
@@ -128,8 +135,7 @@ public final class AnalyzeCommand {
   private boolean isSystemTable(SqlIdentifier name) {
     List<String> parts = name.names;
     return name.isSimple()
-        ? services
-            .planner()
+        ? planner
             .systemTables()
             .relation(SystemSchemas.PG_CATALOG, name.getSimple())
             .filter(it ->
@@ -138,10 +144,6 @@ public final class AnalyzeCommand {
                             parts, catalog, session.databaseId(), session.searchPath().all())
                         .isEmpty())
             .isPresent()
-        : services
-            .planner()
-            .systemTables()
-            .find(parts.get(parts.size() - 2), parts.getLast())
-            .isPresent();
+        : planner.systemTables().find(parts.get(parts.size() - 2), parts.getLast()).isPresent();
   }
 }

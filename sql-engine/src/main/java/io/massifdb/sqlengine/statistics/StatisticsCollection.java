@@ -6,7 +6,6 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.StatementPlanner;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.usage.NodeUsage;
 import java.time.Duration;
 import java.util.List;
@@ -35,14 +34,21 @@ public final class StatisticsCollection {
   /** The tables that had statistics or counts but were not in the catalog, in the last round. */
   private Set<Long> missing = Set.of();
 
-  public StatisticsCollection(SqlServices services) {
-    this.store = services.statistics();
-    this.sampler = services.sampler();
-    this.planner = services.planner();
-    this.plans = services.plans();
-    this.usage = services.usage();
-    this.catalog = services.catalog();
-    this.clock = services.clock();
+  public StatisticsCollection(
+      CatalogStore catalog,
+      StatementPlanner planner,
+      PlanCache plans,
+      StatisticsStore statistics,
+      TableSampler sampler,
+      NodeUsage usage,
+      Clock clock) {
+    this.store = statistics;
+    this.sampler = sampler;
+    this.planner = planner;
+    this.plans = plans;
+    this.usage = usage;
+    this.catalog = catalog;
+    this.clock = clock;
   }
 
   public void start(Scheduler scheduler) {

@@ -1,18 +1,17 @@
 package io.massifdb.sqlengine.telemetry;
 
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 
 /** Who runs a statement, and where. */
-record SessionNames(SqlServices services, SessionContext session, int processId) {
+record SessionNames(CatalogStore catalog, SessionContext session, int processId) {
   String user() {
     return session.user().current();
   }
 
   /** Empty if it has been dropped. */
   String database() {
-    return services
-        .catalog()
+    return catalog
         .latest()
         .database(session.databaseId())
         .map(database -> database.name())

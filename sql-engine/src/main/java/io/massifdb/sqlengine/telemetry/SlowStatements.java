@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.telemetry;
 
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import java.math.BigDecimal;
@@ -23,8 +23,8 @@ public final class SlowStatements {
   private long settingsVersion = -1;
   private long slowNanos;
 
-  public SlowStatements(SqlServices services, SessionContext session, int processId) {
-    this.names = new SessionNames(services, session, processId);
+  public SlowStatements(CatalogStore catalog, SessionContext session, int processId) {
+    this.names = new SessionNames(catalog, session, processId);
     this.settings = session.settings();
   }
 

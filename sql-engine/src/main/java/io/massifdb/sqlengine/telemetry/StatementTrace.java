@@ -1,11 +1,11 @@
 package io.massifdb.sqlengine.telemetry;
 
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.kvapi.trace.TraceParent;
 import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.settings.SessionSettings;
 import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -39,9 +39,13 @@ public final class StatementTrace {
   private Span span = Span.NONE;
 
   public StatementTrace(
-      SqlServices services, SessionContext session, SessionTransaction transaction, int processId) {
-    this.tracer = services.telemetry().tracer();
-    this.names = new SessionNames(services, session, processId);
+      CatalogStore catalog,
+      Telemetry telemetry,
+      SessionContext session,
+      SessionTransaction transaction,
+      int processId) {
+    this.tracer = telemetry.tracer();
+    this.names = new SessionNames(catalog, session, processId);
     this.settings = session.settings();
     this.transaction = transaction;
   }

@@ -1,17 +1,21 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.NewerLabels;
 import io.massifdb.kvapi.admission.WaitEvent;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.contention.SessionContention;
 import io.massifdb.sqlengine.cursor.Portals;
 import io.massifdb.sqlengine.session.Interruption;
 import io.massifdb.sqlengine.session.SessionUser;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementErrors;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -26,8 +30,11 @@ import java.util.function.UnaryOperator;
 public final class Attempts {
   static final int ATTEMPTS_MAX = 100;
 
-  private final SqlServices services;
-  private final MessageWriter writer;
+  private final CatalogStore catalog;
+  private final Metrics metrics;
+  private final Clock clock;
+  private final RandomSource random;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final Portals portals;
   private final Interruption interruption;
@@ -50,8 +57,12 @@ public final class Attempts {
    * @param visible removes from an error what the user may not read
    */
   public Attempts(
-      SqlServices services,
-      MessageWriter writer,
+      CatalogStore catalog,
+      ClusterBackends backends,
+      Metrics metrics,
+      Clock clock,
+      RandomSource random,
+      ResultSink results,
       SessionTransaction transaction,
       Portals portals,
       Interruption interruption,
@@ -59,8 +70,11 @@ public final class Attempts {
       UnaryOperator<SqlException> visible,
       RetryUndo round,
       SessionUser user) {
-    this.services = services;
-    this.writer = writer;
+    this.catalog = catalog;
+    this.metrics = metrics;
+    this.clock = clock;
+    this.random = random;
+    this.results = results;
     this.transaction = transaction;
     this.portals = portals;
     this.interruption = interruption;
@@ -70,10 +84,7 @@ public final class Attempts {
     this.user = user;
     this.contention =
         new SessionContention(
-            services.backends().contention(),
-            services.backends().tableWaits(),
-            services.clock(),
-            transaction.shown());
+            backends.contention(), backends.tableWaits(), clock, transaction.shown());
     transaction.shown().activity().atRest(contention::statementEnded);
     transaction.waits().watchTables(contention::waitsFor);
   }
@@ -126,13 +137,13 @@ public final class Attempts {
 
   /** False when it met a conflict, was undone and is to be run again. */
   private boolean tryOnce(boolean again, boolean single, boolean mayRepeat, Body body) {
-    long mark = writer.mark();
+    long mark = results.mark();
     long lasting = transaction.nesting().lastingEffects();
     role = user.current();
     boolean implicit = !transaction.inBlock();
     alone = single && implicit;
     if (mayRepeat) {
-      writer.hold();
+      results.hold();
     }
     try {
       body.run(again);
@@ -145,18 +156,18 @@ public final class Attempts {
           && lasting == transaction.nesting().lastingEffects()
           && StatementErrors.isRetryable(e)
           && interruption.reason() == null
-          && writer.rewind(mark)) {
+          && results.rewind(mark)) {
         retried(e);
         undo(implicit);
         return false;
       }
       if (alone) {
         // A commit that failed takes the statement's success back, if the client has not seen it.
-        writer.rewindResults(mark);
+        results.rewindResults(mark);
       }
       throw translated(e);
     } finally {
-      writer.release();
+      results.release();
     }
   }
 
@@ -187,8 +198,7 @@ public final class Attempts {
       return reason;
     }
     SqlException error =
-        visible.apply(
-            StatementErrors.sql(failure, services.catalog().latest(), EvaluationContext.NONE));
+        visible.apply(StatementErrors.sql(failure, catalog.latest(), EvaluationContext.NONE));
     if (conflict && round.isPossible()) {
       contention.retried(failure);
       return error;
@@ -200,7 +210,7 @@ public final class Attempts {
   }
 
   private Rights rights() {
-    return Rights.of(services.catalog().latest(), role, user.isTrusted(role));
+    return Rights.of(catalog.latest(), role, user.isTrusted(role));
   }
 
   /** Whether the last error was a conflict that another attempt may get over; told once. */
@@ -211,10 +221,10 @@ public final class Attempts {
   }
 
   public void pause(int attempt) {
-    services.metrics().restart();
+    metrics.restart();
     long millis = Math.min(1L << Math.min(attempt, 6), 50);
     try (var _ = transaction.waits().during(WaitEvent.RETRY_BACKOFF)) {
-      services.clock().sleep(Duration.ofMillis(services.random().nextInt((int) millis) + 1));
+      clock.sleep(Duration.ofMillis(random.nextInt((int) millis) + 1));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new SqlException(

@@ -2,10 +2,12 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.sqlengine.authorization.ErrorDetails;
+import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
 import io.massifdb.sqlengine.cursor.CursorCommands;
 import io.massifdb.sqlengine.notification.NotificationRequests;
@@ -13,7 +15,6 @@ import io.massifdb.sqlengine.notification.SessionNotifications;
 import io.massifdb.sqlengine.schemachange.DdlCommit;
 import io.massifdb.sqlengine.schemachange.TemporaryTables;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementErrors;
 import io.massifdb.txnlayer.ConditionFailedException;
 import java.util.List;
@@ -24,7 +25,8 @@ import java.util.List;
  */
 public final class SessionCommit {
   private final SessionContext session;
-  private final SqlServices services;
+  private final CatalogStore catalogStore;
+  private final ClusterBackends backends;
   private final SessionTransaction transaction;
   private final RetryUndo round;
   private final Runnable commitBegins;
@@ -36,7 +38,8 @@ public final class SessionCommit {
 
   public SessionCommit(
       SessionContext session,
-      SqlServices services,
+      CatalogStore catalogStore,
+      ClusterBackends backends,
       SessionTransaction transaction,
       RetryUndo round,
       Runnable commitBegins,
@@ -46,7 +49,8 @@ public final class SessionCommit {
       DdlCommit ddl,
       SessionNotifications notifications) {
     this.session = session;
-    this.services = services;
+    this.catalogStore = catalogStore;
+    this.backends = backends;
     this.transaction = transaction;
     this.round = round;
     this.commitBegins = commitBegins;
@@ -74,7 +78,7 @@ public final class SessionCommit {
     try {
       commitAndPublish();
     } catch (SqlException | ConditionFailedException e) {
-      CatalogSnapshot catalog = services.catalog().latest();
+      CatalogSnapshot catalog = catalogStore.latest();
       throw ErrorDetails.visible(
           StatementErrors.sql(e, catalog, EvaluationContext.NONE),
           () -> Rights.of(catalog, user, trusted));
@@ -84,7 +88,7 @@ public final class SessionCommit {
   private void failIfForced() {
     if (transaction.inBlock()
         && transaction.hasWritten()
-        && services.backends().local().forcedConflicts().take()) {
+        && backends.local().forcedConflicts().take()) {
       throw new SqlException(
           SqlState.SERIALIZATION_FAILURE,
           "could not serialize access due to concurrent update",

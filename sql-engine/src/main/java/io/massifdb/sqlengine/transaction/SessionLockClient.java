@@ -4,11 +4,11 @@ import io.massifdb.ddl.lock.LockClient;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
-import io.massifdb.sqlengine.session.StatementLifecycle;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.session.Interruption;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A session as its locks see it.
@@ -25,17 +25,18 @@ public final class SessionLockClient implements LockClient {
 
   /// The session's other parts are built after its transaction.
   public void connect(
-      SessionContext session, SqlServices services, int processId, StatementLifecycle lifecycle) {
-    databaseId = session.databaseId();
-    cancelled = session.interruption()::check;
-    terminate =
-        () -> {
-          var _ = services.backends().local().terminate(processId);
-        };
+      long database,
+      Interruption interruption,
+      Runnable endSession,
+      Supplier<Work.Scope> showWait,
+      Clock clock) {
+    databaseId = database;
+    cancelled = interruption::check;
+    terminate = endSession;
     waits =
         request -> {
-          Work.Scope active = lifecycle.showWait();
-          Work.Scope shown = transaction.shown().waitsFor(request, services.clock());
+          Work.Scope active = showWait.get();
+          Work.Scope shown = transaction.shown().waitsFor(request, clock);
           return () -> {
             shown.close();
             active.close();

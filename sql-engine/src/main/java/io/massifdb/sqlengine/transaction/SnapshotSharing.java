@@ -1,20 +1,24 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.TransactionHeader;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionCoordinator;
 
 /**
  * {@code pg_export_snapshot()} and SET TRANSACTION SNAPSHOT. An importer reads the past as under AS
  * OF SYSTEM TIME, with today's privileges, so an identifier is no secret and needs no signature.
  */
 public record SnapshotSharing(
-    long databaseId, SqlServices services, SessionTransaction transaction) {
+    long databaseId,
+    CatalogStore catalogStore,
+    TransactionCoordinator transactions,
+    SessionTransaction transaction) {
   /** The identifier of the running statement's snapshot. */
   public String export() {
     if (transaction.hasSavepoints()) {
@@ -36,13 +40,11 @@ public record SnapshotSharing(
   private void requireSameCatalog(ExportedSnapshot snapshot) {
     // Not the exporter's own read: that would make it conflict with all later DDL.
     Transaction reader =
-        services
-            .transactions()
-            .borrow(
-                new TransactionHeader(
-                    snapshot.exporter(), null, snapshot.gateway(), snapshot.timestamp()));
-    if (services.catalog().read(reader).version() != transaction.schema().leasedCatalogVersion()) {
-      services.catalog().catchUp(transaction.open()); // for the next attempt
+        transactions.borrow(
+            new TransactionHeader(
+                snapshot.exporter(), null, snapshot.gateway(), snapshot.timestamp()));
+    if (catalogStore.read(reader).version() != transaction.schema().leasedCatalogVersion()) {
+      catalogStore.catchUp(transaction.open()); // for the next attempt
       throw new StaleCatalogException("could not export a snapshot due to concurrent DDL");
     }
   }
@@ -66,11 +68,8 @@ public record SnapshotSharing(
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "cannot import a snapshot from a different database");
     }
-    transaction.readImported(() ->
-        services
-            .transactions()
-            .beginImported(identifier.snapshot())
-            .orElseThrow(() -> invalid(text)));
+    transaction.readImported(
+        () -> transactions.beginImported(identifier.snapshot()).orElseThrow(() -> invalid(text)));
   }
 
   private static SqlException invalid(String text) {

@@ -1,8 +1,9 @@
 package io.massifdb.sqlengine.transaction;
 
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.plancache.PlanCache;
 import io.massifdb.sqlengine.plancache.PlannedStatement;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.speculation.Speculation;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -13,13 +14,15 @@ public final class Speculations {
   private static final long WAIT_MILLIS_MAX = 2_000;
 
   private final SessionContext session;
-  private final SqlServices services;
+  private final PlanCache plans;
+  private final Clock clock;
   private final SessionTransaction transaction;
 
   public Speculations(
-      SessionContext session, SqlServices services, SessionTransaction transaction) {
+      SessionContext session, PlanCache plans, Clock clock, SessionTransaction transaction) {
     this.session = session;
-    this.services = services;
+    this.plans = plans;
+    this.clock = clock;
     this.transaction = transaction;
   }
 
@@ -32,10 +35,9 @@ public final class Speculations {
     }
     long waitMillis = Math.min(waitWithin("lock_timeout"), waitWithin("statement_timeout"));
     return new Speculation(
-        services
-            .plans()
+        plans
             .readProfiles()
-            .of(plan.plainReads(), session.user().current(), services.clock().monotonicNanos()),
+            .of(plan.plainReads(), session.user().current(), clock.monotonicNanos()),
         Duration.ofMillis(waitMillis),
         mayRestart);
   }

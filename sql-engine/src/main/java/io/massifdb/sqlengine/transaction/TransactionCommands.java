@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.constraint.DeferredChecks;
 import io.massifdb.sqlengine.cursor.CursorCommands;
 import io.massifdb.sqlengine.cursor.Portals;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** BEGIN, COMMIT, ROLLBACK, savepoints, SET TRANSACTION, SET CONSTRAINTS and LOCK TABLE. */
 public final class TransactionCommands {
-  private final MessageWriter writer;
+  private final ResultSink results;
   private final SessionTransaction transaction;
   private final SessionSettings settings;
   private final TransactionOpener opener;
@@ -28,7 +28,7 @@ public final class TransactionCommands {
   private final SnapshotSharing snapshots;
 
   public TransactionCommands(
-      MessageWriter writer,
+      ResultSink results,
       SessionTransaction transaction,
       SessionSettings settings,
       TransactionOpener opener,
@@ -38,7 +38,7 @@ public final class TransactionCommands {
       DeferredChecks deferredChecks,
       TableLocks tableLocks,
       SnapshotSharing snapshots) {
-    this.writer = writer;
+    this.results = results;
     this.transaction = transaction;
     this.settings = settings;
     this.opener = opener;
@@ -52,12 +52,12 @@ public final class TransactionCommands {
 
   public void begin(Statement.Begin statement, @Nullable AsOf asOf) {
     if (transaction.inBlock()) {
-      writer.notice("WARNING", "25001", "there is already a transaction in progress");
+      results.notice("WARNING", "25001", "there is already a transaction in progress");
     } else {
       transaction.beginBlock(statement.modes());
       readPast(asOf);
     }
-    writer.commandComplete(statement.started() ? "START TRANSACTION" : "BEGIN");
+    results.commandComplete(statement.started() ? "START TRANSACTION" : "BEGIN");
   }
 
   private void readPast(@Nullable AsOf asOf) {
@@ -73,18 +73,18 @@ public final class TransactionCommands {
     if (chain) {
       requireBlock(commit ? "COMMIT AND CHAIN" : "ROLLBACK AND CHAIN");
     } else if (!transaction.inBlock()) {
-      writer.notice("WARNING", "25P01", "there is no transaction in progress");
+      results.notice("WARNING", "25P01", "there is no transaction in progress");
     }
     Statement.TransactionModes modes = transaction.modes();
     if (commit && transaction.status() != SessionTransaction.Status.FAILED) {
       cursors.holdAll();
       portals.closeUnheld();
       sessionCommit.commit();
-      writer.commandComplete("COMMIT");
+      results.commandComplete("COMMIT");
     } else {
       portals.closeUnheld();
       transaction.rollback();
-      writer.commandComplete("ROLLBACK");
+      results.commandComplete("ROLLBACK");
     }
     if (chain) {
       transaction.beginBlock(modes);
@@ -94,19 +94,19 @@ public final class TransactionCommands {
   public void savepoint(String name) {
     requireBlock("SAVEPOINT");
     transaction.savepoint(name);
-    writer.commandComplete("SAVEPOINT");
+    results.commandComplete("SAVEPOINT");
   }
 
   public void release(String name) {
     requireBlock("RELEASE SAVEPOINT");
     transaction.release(name);
-    writer.commandComplete("RELEASE");
+    results.commandComplete("RELEASE");
   }
 
   public void rollbackTo(String name) {
     requireBlock("ROLLBACK TO SAVEPOINT");
     transaction.rollbackTo(name);
-    writer.commandComplete("ROLLBACK");
+    results.commandComplete("ROLLBACK");
   }
 
   public void setTransaction(Statement.SetTransaction set, @Nullable AsOf asOf) {
@@ -129,28 +129,28 @@ public final class TransactionCommands {
       transaction.setModes(modes);
       readPast(asOf);
     } else {
-      writer.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks");
+      results.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks");
     }
     String snapshot = set.snapshot();
     if (snapshot != null) {
       snapshots.importSnapshot(snapshot);
     }
-    writer.commandComplete("SET");
+    results.commandComplete("SET");
   }
 
   public void setConstraints(List<SqlIdentifier> names, boolean deferred) {
     if (transaction.inBlock()) {
       deferredChecks.set(Each.map(names, it -> it.names), deferred);
     } else {
-      writer.notice("WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
+      results.notice("WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
     }
-    writer.commandComplete("SET CONSTRAINTS");
+    results.commandComplete("SET CONSTRAINTS");
   }
 
   public void lockTable(Statement.LockTable lock) {
     requireBlock("LOCK TABLE");
     tableLocks.take(lock);
-    writer.commandComplete("LOCK TABLE");
+    results.commandComplete("LOCK TABLE");
   }
 
   private void requireBlock(String command) {

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.settings.SettingDefinition;
 import io.massifdb.txnlayer.Fate;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -15,8 +16,6 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
  * to the session's thread.
  */
 public final class TransactionTokens {
-  public static final String REPORT = "massif.report_transaction_token";
-  public static final String TOKEN = "massif.transaction_token";
 
   private final SessionSettings settings;
   private final SessionTransaction transaction;
@@ -35,20 +34,22 @@ public final class TransactionTokens {
     this.reporter = reporter;
   }
 
-  /** Brings {@link #TOKEN} up to date if the caller is about to read that setting. */
+  /**
+   * Brings {@code massif.transaction_token} up to date if the caller is about to read that setting.
+   */
   public void beforeRead(String setting) {
-    if (setting.equalsIgnoreCase(TOKEN)) {
-      settings.fix(TOKEN, transaction.token());
+    if (setting.equalsIgnoreCase(SettingDefinition.TRANSACTION_TOKEN)) {
+      settings.fix(SettingDefinition.TRANSACTION_TOKEN, transaction.token());
     }
   }
 
   /** After each statement. */
   public void report() {
-    if (settings.get(REPORT).equals("on")) {
+    if (settings.get(SettingDefinition.REPORT_TRANSACTION_TOKEN).equals("on")) {
       String present = transaction.inBlock() ? transaction.token() : "";
       if (!present.equals(reported)) {
         reported = present;
-        reporter.report(TOKEN, present);
+        reporter.report(SettingDefinition.TRANSACTION_TOKEN, present);
       }
     }
   }

@@ -17,7 +17,7 @@ import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.authorization.RunAs;
 import io.massifdb.sqlengine.constraint.DeferredParents;
 import io.massifdb.sqlengine.execution.PlanExecutor;
-import io.massifdb.sqlengine.plpgsql.PlRoutine;
+import io.massifdb.sqlengine.routine.TriggerFunction;
 import io.massifdb.sqlengine.session.SessionContext;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.IsolationLevel;
@@ -105,7 +105,7 @@ public final class SessionTriggers implements TriggerSession {
       if (function != 0) {
         return executor
             .routines()
-            .<@Nullable RecordValue>enter(function, it -> ((PlRoutine) it).fire(call));
+            .<@Nullable RecordValue>enter(function, it -> ((TriggerFunction) it).fire(call));
       }
       return BuiltInTriggers.call(
           Objects.requireNonNull(call.trigger().action().builtIn()), call, executor);

@@ -2,11 +2,14 @@ package io.massifdb.sqlengine.usage;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.sqlengine.backend.ClusterBackends;
 import io.massifdb.sqlengine.backend.NodeQuestions;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.statistics.ColumnSummaries;
+import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.systemcatalog.state.Counts;
 import io.massifdb.systemcatalog.state.StatementCost;
 import io.massifdb.systemcatalog.state.StatisticsPort;
@@ -28,7 +31,10 @@ public final class SessionStatistics implements StatisticsPort {
   /** Thousands of statements with their plans take longer than the usual second. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private final SqlServices services;
+  private final CatalogStore catalog;
+  private final Jobs jobs;
+  private final StatisticsStore statistics;
+  private final ClusterBackends backends;
   private final SessionContext session;
   private final BiConsumer<String, @Nullable String> warnings;
   private boolean asked;
@@ -40,8 +46,16 @@ public final class SessionStatistics implements StatisticsPort {
    * @param warnings is told a view, and which nodes are missing from it; null when none is
    */
   public SessionStatistics(
-      SqlServices services, SessionContext session, BiConsumer<String, @Nullable String> warnings) {
-    this.services = services;
+      CatalogStore catalog,
+      Jobs jobs,
+      StatisticsStore statistics,
+      ClusterBackends backends,
+      SessionContext session,
+      BiConsumer<String, @Nullable String> warnings) {
+    this.catalog = catalog;
+    this.jobs = jobs;
+    this.statistics = statistics;
+    this.backends = backends;
     this.session = session;
     this.warnings = warnings;
   }
@@ -86,8 +100,7 @@ public final class SessionStatistics implements StatisticsPort {
   @Override
   public Map<Long, Long> sessionsByNode() {
     Map<Long, Long> sessions = new HashMap<>();
-    services
-        .backends()
+    backends
         .questions()
         .ask(UsageCodec.SESSIONS, UsageCodec.numbers(List.of()))
         .byNode()
@@ -141,7 +154,7 @@ public final class SessionStatistics implements StatisticsPort {
   private Collection<byte[]> ask(String view, String topic, List<Long> question) {
     asked = true;
     NodeQuestions.Answers answers =
-        services.backends().questions().ask(topic, UsageCodec.numbers(question), TIMEOUT);
+        backends.questions().ask(topic, UsageCodec.numbers(question), TIMEOUT);
     session.interruption().check();
     warnings.accept(view, answers.gaps());
     return answers.byNode().values();
@@ -149,11 +162,11 @@ public final class SessionStatistics implements StatisticsPort {
 
   @Override
   public List<ColumnSummary> columns(TableDescriptor table) {
-    return ColumnSummaries.of(table, services.statistics().table(table.id()));
+    return ColumnSummaries.of(table, statistics.table(table.id()));
   }
 
   @Override
   public List<Job> jobs() {
-    return ShownJobs.all(services);
+    return ShownJobs.all(catalog, jobs);
   }
 }

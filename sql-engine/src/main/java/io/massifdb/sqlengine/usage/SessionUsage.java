@@ -11,7 +11,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.session.RunningStatement;
 import io.massifdb.sqlengine.session.SessionUser;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.statistics.StatisticsStore;
 import io.massifdb.sqlengine.statistics.WrittenRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.lexer.SecretWords;
@@ -59,16 +59,23 @@ public final class SessionUsage {
   private boolean lastFailed;
 
   public SessionUsage(
-      SqlServices services, long databaseId, SessionUser user, SessionTransaction transaction) {
-    this.node = services.usage();
-    this.catalog = services.catalog();
-    this.clock = services.clock();
+      CatalogStore catalog,
+      StatisticsStore statistics,
+      NodeUsage usage,
+      SpillSpace spill,
+      Clock clock,
+      long databaseId,
+      SessionUser user,
+      SessionTransaction transaction) {
+    this.node = usage;
+    this.catalog = catalog;
+    this.clock = clock;
     this.user = user;
     this.transaction = transaction;
     this.database = node.counters.database(databaseId);
-    this.written = new WrittenRows(services.statistics());
+    this.written = new WrittenRows(statistics);
     this.tables = new TableCounting(node.counters, catalog, transaction, written::add);
-    this.spill = services.spill().heardBy(this::spilled);
+    this.spill = spill.heardBy(this::spilled);
   }
 
   public TableUsage tables() {

@@ -1,8 +1,9 @@
 package io.massifdb.sqlengine.usage;
 
 import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.SchemaJob;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.systemcatalog.state.StatisticsPort;
 import java.util.Comparator;
 import java.util.List;
@@ -17,10 +18,10 @@ public final class ShownJobs {
   private ShownJobs() {}
 
   /** By id. */
-  public static List<StatisticsPort.Job> all(SqlServices services) {
+  public static List<StatisticsPort.Job> all(CatalogStore catalog, Jobs jobs) {
     return Stream.concat(
-            services.catalog().jobs().all().stream().map(ShownJobs::shown),
-            services.jobs().all().stream().map(ShownJobs::shown))
+            catalog.jobs().all().stream().map(ShownJobs::shown),
+            jobs.all().stream().map(ShownJobs::shown))
         .sorted(Comparator.comparingLong(StatisticsPort.Job::id))
         .toList();
   }

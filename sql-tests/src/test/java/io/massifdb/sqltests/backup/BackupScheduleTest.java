@@ -68,7 +68,9 @@ class BackupScheduleTest {
     mount = NodeDestinations.mount("scheduled", STORAGE);
     for (NodeProcess process : CLUSTER.running().nodes()) {
       services = process.node().services();
-      RUNNERS.add(new Schedules(services, _ -> OptionalLong.empty(), new VirtualThreadScheduler()));
+      RUNNERS.add(
+          new Schedules(
+              process.node().backups(), _ -> OptionalLong.empty(), new VirtualThreadScheduler()));
     }
     store = new ScheduleStore(services.transactions(), services.clock());
     sql = CLUSTER.connect(0);

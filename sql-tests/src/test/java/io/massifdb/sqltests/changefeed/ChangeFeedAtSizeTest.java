@@ -73,7 +73,8 @@ class ChangeFeedAtSizeTest {
 
       since = System.nanoTime();
       History other = node(CLUSTER, 0).services().history();
-      try (ChangeFeed feed = other.feed(FeedReading.tables(other, "t"), start)) {
+      try (ChangeFeed feed =
+          node(CLUSTER, 0).streams().feeds().open(FeedReading.tables(other, "t"), start)) {
         FeedReading.readUpTo(feed, now(), this::take);
       }
       report("all of it was read again, as a backlog on another node,", since);
@@ -90,7 +91,8 @@ class ChangeFeedAtSizeTest {
   }
 
   private void follow(Timestamp start) {
-    try (ChangeFeed feed = history.feed(FeedReading.tables(history, "t"), start)) {
+    try (ChangeFeed feed =
+        node(CLUSTER, 1).streams().feeds().open(FeedReading.tables(history, "t"), start)) {
       while (!done) {
         // Without a wait each call does one step, so that the memory is seen while it is in use.
         FeedEvent event = feed.next(Duration.ZERO);

@@ -66,7 +66,8 @@ class ChangeFeedTest {
   private List<String> read(String prefix, Timestamp after) throws InterruptedException {
     transactions.clear();
     commits.clear();
-    try (ChangeFeed feed = history.feed(FeedReading.tables(history, prefix), after)) {
+    try (ChangeFeed feed =
+        node(CLUSTER, 0).streams().feeds().open(FeedReading.tables(history, prefix), after)) {
       FeedReading.readUpTo(feed, now(), this::take);
     }
     assertThat(commits).isSorted().doesNotHaveDuplicates();
@@ -146,7 +147,8 @@ class ChangeFeedTest {
           c,
           "CREATE TABLE c (id INT PRIMARY KEY, v INT)",
           "INSERT INTO c SELECT g, 0 FROM generate_series(1, 2000) g");
-      try (ChangeFeed feed = history.feed(FeedReading.tables(history, "c"), now())) {
+      try (ChangeFeed feed =
+          node(CLUSTER, 0).streams().feeds().open(FeedReading.tables(history, "c"), now())) {
         FeedReading.readUpTo(feed, now(), this::take);
         run(slow, "BEGIN", "UPDATE c SET v = 1 WHERE id > 1997");
         long before = FeedReading.keysVisited(CLUSTER);

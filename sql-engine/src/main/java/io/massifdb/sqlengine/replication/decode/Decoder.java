@@ -12,9 +12,9 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.history.History;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.sqlengine.replication.pgoutput.Messages;
 import io.massifdb.sqlengine.replication.pgoutput.OutputOptions;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * positions, which clients rely on to resume within a transaction. Confined to one thread.
  */
 public final class Decoder implements AutoCloseable {
-  private final SqlServices services;
+  private final StreamServices services;
   private final long databaseId;
   private final OutputOptions options;
   private final Listener listener;
@@ -53,7 +53,7 @@ public final class Decoder implements AutoCloseable {
 
   /** Begins with the first transaction that commits after {@code start}. */
   public Decoder(
-      SqlServices services,
+      StreamServices services,
       long databaseId,
       OutputOptions options,
       Messages messages,
@@ -75,7 +75,7 @@ public final class Decoder implements AutoCloseable {
         throw PublishedTable.undefined(name);
       }
     }
-    this.feed = services.history().feed(new Scope(), start);
+    this.feed = services.feeds().open(new Scope(), start);
   }
 
   /** Every transaction up to here was returned, or has nothing to publish. */

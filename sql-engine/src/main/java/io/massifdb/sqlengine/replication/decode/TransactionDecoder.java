@@ -12,8 +12,8 @@ import io.massifdb.kvapi.JournalKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.sqlengine.replication.pgoutput.Messages;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class TransactionDecoder implements AutoCloseable {
       FeedEvent.Begin begin,
       PublishedSchema before,
       PublishedSchema after,
-      SqlServices services,
+      StreamServices services,
       Decoder.Listener listener) {
     this.before = before;
     this.after = after;
@@ -57,9 +57,9 @@ final class TransactionDecoder implements AutoCloseable {
     this.listener = listener;
     this.commit = begin.commit();
     Messages messages = after.source().messages();
-    this.truncations = new MessageList(messages, services.spill());
-    this.ordered = new MessageList(messages, services.spill());
-    Supplier<NetChanges> unordered = () -> new NetChanges(messages, services.spill());
+    this.truncations = new MessageList(messages, services.feeds().spill());
+    this.ordered = new MessageList(messages, services.feeds().spill());
+    Supplier<NetChanges> unordered = () -> new NetChanges(messages, services.feeds().spill());
     this.net = unordered.get();
     this.journal =
         new JournalReplay(new ShapesWithin(before, after), ordered, unordered, listener::tend);

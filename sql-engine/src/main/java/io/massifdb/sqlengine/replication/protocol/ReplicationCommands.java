@@ -2,16 +2,16 @@ package io.massifdb.sqlengine.replication.protocol;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.system.ReplicationFunctions;
-import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.sqlengine.replication.SessionReplication;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.sqlengine.replication.pgoutput.OutputOptions;
+import io.massifdb.sqlengine.session.ChangeStreams;
 import io.massifdb.sqlengine.session.SessionContext;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.sqlengine.session.StatementLifecycle;
 import io.massifdb.sqlengine.session.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -21,14 +21,13 @@ import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands of a replication connection. Confined to the session's thread. */
-public final class ReplicationCommands implements AutoCloseable {
+public final class ReplicationCommands implements ChangeStreams.Commands {
   private final SessionContext session;
-  private final SqlServices services;
+  private final StreamServices services;
   private final MessageWriter writer;
   private final SessionTransaction transaction;
   private final StatementLifecycle lifecycle;
@@ -40,7 +39,7 @@ public final class ReplicationCommands implements AutoCloseable {
 
   public ReplicationCommands(
       SessionContext session,
-      SqlServices services,
+      StreamServices services,
       MessageWriter writer,
       SessionTransaction transaction,
       StatementLifecycle lifecycle,
@@ -55,23 +54,8 @@ public final class ReplicationCommands implements AutoCloseable {
     this.client = client;
   }
 
-  /**
-   * Whether the start-up parameters ask for logical replication.
-   *
-   * @throws SqlException 0A000 if they ask for physical replication
-   */
-  public static boolean areAskedFor(Map<String, String> parameters) {
-    String value = parameters.getOrDefault("replication", "off");
-    if (value.equals("database")) {
-      return true;
-    }
-    if (!IgnoredOptions.isOff(value)) {
-      throw ReplicationFunctions.noPhysicalReplication();
-    }
-    return false;
-  }
-
   /** False if the text is SQL, which the caller then runs. */
+  @Override
   public boolean run(String text) {
     close();
     Command command = CommandParser.parse(text);
@@ -113,7 +97,7 @@ public final class ReplicationCommands implements AutoCloseable {
     writer.rowDescription(
         List.of(
             TextRows.column("systemid"),
-            new MessageWriter.Column("timeline", 0, 0, SqlType.INT4, (short) 0),
+            new ResultSink.Column("timeline", 0, 0, SqlType.INT4, (short) 0),
             TextRows.column("xlogpos"),
             TextRows.column("dbname")));
     row(
@@ -149,7 +133,11 @@ public final class ReplicationCommands implements AutoCloseable {
               ExportedSnapshot snapshot = exporter.exportSnapshot();
               String text = new SnapshotIdentifier(session.databaseId(), snapshot).text();
               if (wanted == Command.Snapshot.USE) {
-                new SnapshotSharing(session.databaseId(), services, transaction)
+                new SnapshotSharing(
+                        session.databaseId(),
+                        services.catalog(),
+                        services.transactions(),
+                        transaction)
                     .importSnapshot(text);
               }
               if (wanted == Command.Snapshot.EXPORT) {

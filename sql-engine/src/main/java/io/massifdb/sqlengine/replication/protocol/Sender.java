@@ -10,11 +10,11 @@ import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.sqlengine.replication.Lsn;
 import io.massifdb.sqlengine.replication.ReplicationSettings;
 import io.massifdb.sqlengine.replication.SessionReplication;
+import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.sqlengine.replication.decode.DecodedTransaction;
 import io.massifdb.sqlengine.replication.decode.Decoder;
 import io.massifdb.sqlengine.replication.pgoutput.OutputOptions;
 import io.massifdb.sqlengine.replication.slot.SlotLease;
-import io.massifdb.sqlengine.session.SqlServices;
 import io.massifdb.systemcatalog.state.SlotStatus;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -32,7 +32,7 @@ final class Sender {
   private static final long CAUGHT_UP_MILLIS = 3_000;
   private static final int STATUS_BYTES = 34;
 
-  private final SqlServices services;
+  private final StreamServices services;
   private final Clock clock;
   private final MessageWriter writer;
   private final StreamingClient client;
@@ -65,14 +65,14 @@ final class Sender {
   }
 
   Sender(
-      SqlServices services,
+      StreamServices services,
       MessageWriter writer,
       StreamingClient client,
       SessionReplication slots,
       SlotLease lease,
       OutputOptions options) {
     this.services = services;
-    this.clock = services.clock();
+    this.clock = services.feeds().clock();
     this.writer = writer;
     this.client = client;
     this.slots = slots;
@@ -151,7 +151,7 @@ final class Sender {
     lease.show(
         new SlotStatus.Sender(caughtUp, sentLsn, writeLsn, flushLsn, replayLsn, replyMicros));
     long silence = servedNanos - heardNanos;
-    long timeout = services.settings().get(ReplicationSettings.SENDER_TIMEOUT).toNanos();
+    long timeout = services.feeds().settings().get(ReplicationSettings.SENDER_TIMEOUT).toNanos();
     if (silence > timeout) {
       client.disconnect();
       throw new SqlException(
@@ -200,7 +200,7 @@ final class Sender {
     replayLsn = report.getLong();
     report.getLong(); // the client's clock
     replyOwed |= report.get() != 0;
-    replyMicros = services.nowMicros();
+    replyMicros = services.feeds().clock().wallMillis() * 1000;
     // No client can have more than it was sent.
     lease.confirm(Math.min(flushLsn, sentLsn));
   }
@@ -217,6 +217,6 @@ final class Sender {
   }
 
   private long now() {
-    return services.nowMicros() - DateTimes.MICROS_2000;
+    return services.feeds().clock().wallMillis() * 1000 - DateTimes.MICROS_2000;
   }
 }

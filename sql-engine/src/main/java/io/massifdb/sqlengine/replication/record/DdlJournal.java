@@ -15,7 +15,7 @@ import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.ArrayList;
@@ -30,17 +30,14 @@ public final class DdlJournal {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final SpillSpace spill;
-  private final MessageWriter writer;
+  private final ResultSink results;
 
   public DdlJournal(
-      SessionTransaction transaction,
-      PlanExecutor executor,
-      SpillSpace spill,
-      MessageWriter writer) {
+      SessionTransaction transaction, PlanExecutor executor, SpillSpace spill, ResultSink results) {
     this.transaction = transaction;
     this.executor = executor;
     this.spill = spill;
-    this.writer = writer;
+    this.results = results;
   }
 
   /// A partitioned table also counts as truncated when the statement names all its partitions.
@@ -144,7 +141,7 @@ public final class DdlJournal {
   private void warn(PublishedTable partition, Publication.Action action, String what) {
     if (partition.sentAs().id() != partition.table().id()
         && partition.publication().actions().contains(action)) {
-      writer.notice(
+      results.notice(
           "WARNING",
           SqlState.WARNING.code(),
           "publication \"%s\" does not send %s of partition \"%s\""

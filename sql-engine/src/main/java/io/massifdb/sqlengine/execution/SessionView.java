@@ -1,0 +1,18 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.expression.eval.EvaluationContext;
+import io.massifdb.sqlengine.routine.SessionRoutines;
+import io.massifdb.sqlfrontend.system.SystemContext;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a running plan may see of its session.
+public interface SessionView {
+  /// Returns the context in which one run of a statement evaluates its expressions.
+  EvaluationContext evaluation(List<@Nullable Object> parameters);
+
+  /// Returns for whom the system tables and catalog functions answer.
+  SystemContext systemContext();
+
+  SessionRoutines routines();
+}
