@@ -31,6 +31,8 @@
     <module>execution</module>
     <module>ddl</module>
     <module>sql-engine</module>
+    <module>backup</module>
+    <module>changefeed</module>
     <module>jdbc-driver</module>
     <module>server</module>
     <module>sql-tests</module>
@@ -131,6 +133,8 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sql-engine</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>changefeed</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>

@@ -6,6 +6,8 @@
   <name>MassifDB server</name>
   <description>The composition root: node, commands, ports and embedded mode.</description>
   <dependencies>
+    <dependency><groupId>io.massifdb</groupId><artifactId>backup</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>changefeed</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-engine</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>ddl</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId></dependency>

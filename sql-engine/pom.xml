@@ -19,7 +19,6 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>
     <dependency><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
-    <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk14</artifactId><scope>test</scope></dependency>

@@ -10,7 +10,7 @@ import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.shell.Shell;
-import io.massifdb.sqlengine.settings.DefaultIsolation;
+import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.sqllogictest.fuzz.Fuzz;
 import java.io.IOException;
 import java.io.InputStream;

@@ -39,7 +39,9 @@ final class Arrows {
     arrows.put("execution", List.of("planner", "txnlayer"));
     arrows.put("ddl", List.of("planner", "cluster", "pgwire"));
     arrows.put("sqlengine", List.of("ddl", "execution"));
-    arrows.put("server", List.of("sqlengine", "jdbc.spi"));
+    arrows.put("backup", List.of("sqlengine"));
+    arrows.put("changefeed", List.of("sqlengine"));
+    arrows.put("server", List.of("backup", "changefeed", "jdbc.spi"));
     arrows.put("embedded", List.of("jdbc"));
     arrows.put("junit", List.of("embedded"));
     arrows.put("shell", List.of("jdbc"));

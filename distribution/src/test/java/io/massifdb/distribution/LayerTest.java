@@ -87,6 +87,7 @@ class LayerTest {
             "io.massifdb.systemcatalog.dependency..",
             "io.massifdb.planner..",
             "io.massifdb.ddl..",
+            "io.massifdb.backup..",
             "io.massifdb.sqlengine..")
         .should()
         .dependOnClassesThat()

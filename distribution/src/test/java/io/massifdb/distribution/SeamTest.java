@@ -38,6 +38,8 @@ class SeamTest {
           "execution",
           "ddl",
           "sqlengine",
+          "backup",
+          "changefeed",
           "server");
 
   /** The production twins of the seams, and the edges of the process. */

@@ -11,7 +11,7 @@ import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

@@ -1,5 +1,6 @@
 package io.massifdb.simulation;
 
+import io.massifdb.changefeed.decode.StreamServices;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.simulation.fault.FaultPlan;
@@ -8,7 +9,6 @@ import io.massifdb.simulation.workload.Actor;
 import io.massifdb.simulation.workload.Connection;
 import io.massifdb.simulation.workload.Workload;
 import io.massifdb.simulation.workload.World;
-import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;

@@ -1,7 +1,7 @@
 package io.massifdb.simulation;
 
+import io.massifdb.changefeed.decode.StreamServices;
 import io.massifdb.server.node.Node;
-import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;

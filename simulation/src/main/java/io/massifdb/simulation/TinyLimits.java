@@ -1,8 +1,8 @@
 package io.massifdb.simulation;
 
+import io.massifdb.changefeed.feed.FeedServices;
 import io.massifdb.cluster.allocator.AllocatorSettings;
 import io.massifdb.cluster.repair.RepairSettings;
-import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.admission.AdmissionSettings;
 import io.massifdb.rangestore.HistorySettings;
 import io.massifdb.rangestore.MvccSettings;

@@ -3,10 +3,10 @@ package io.massifdb.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.cluster.archive.DataFile;
-import io.massifdb.cluster.archive.Seal;
-import io.massifdb.ddl.backup.BackupChain;
-import io.massifdb.ddl.backup.BackupCollection;
+import io.massifdb.backup.archive.DataFile;
+import io.massifdb.backup.archive.Seal;
+import io.massifdb.backup.manifest.BackupChain;
+import io.massifdb.backup.manifest.BackupCollection;
 import io.massifdb.simulation.fault.Focus;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.SimulatedDestinations;

@@ -1,17 +1,13 @@
-/**
- * The SQL session: it drives a statement from text to rows, and retries it.
- *
- * <p>{@code session.Session} implements the protocol's session port, on one thread at a time. For
- * each statement it opens or continues the {@code transaction}, takes a plan from the {@code
- * plancache}, passes {@code authorization}, runs the plan ({@code execution}), and then the actions
- * of foreign keys ({@code constraint}). DDL goes through {@code schemachange}. {@code
- * session.CommandRunner} hands every other statement to the package of its subject. After a
- * conflict the session runs the statement again, unless the client has seen a part of the
- * transaction.
- *
- * <p>{@code session.SqlServices} holds what the sessions of a node share. The tests of this module
- * need a cluster, so most of them are in {@code server}.
- */
+/// The SQL session: it drives a statement from text to rows, and retries it. A layer imports only
+/// the layers above it in this list.
+///
+/// - `state`: the parts that know no transaction, such as settings, caches and authorization.
+/// - `transaction`: the session's transaction, and what is bound to it.
+/// - `execution`: runs plans in that transaction, with their triggers, constraints and routines.
+/// - `statement`: one package for each family of statements.
+/// - `session`: the protocol, the dispatch of statements, and the wiring of all parts.
+///
+/// Tests that need a cluster are in the module `sql-tests`.
 @NullMarked
 package io.massifdb.sqlengine;
 

@@ -1,6 +1,5 @@
 package io.massifdb.cluster.job;
 
-import io.massifdb.cluster.archive.ArchiveErrors;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.archive.ArchiveException;

@@ -10,7 +10,7 @@ import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.security.Certificates;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

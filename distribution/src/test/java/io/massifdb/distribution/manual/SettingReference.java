@@ -3,8 +3,8 @@ package io.massifdb.distribution.manual;
 import static io.massifdb.distribution.manual.Page.code;
 import static io.massifdb.distribution.manual.Page.plain;
 
-import io.massifdb.sqlengine.settings.SessionSettings;
-import io.massifdb.sqlengine.settings.ShownSettings;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.ShownSettings;
 import io.massifdb.systemcatalog.state.SystemState.Setting;
 import java.util.ArrayList;
 import java.util.List;

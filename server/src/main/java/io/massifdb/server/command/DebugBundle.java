@@ -12,7 +12,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.server.diagnostics.KeyArea;
-import io.massifdb.sqlengine.session.Version;
+import io.massifdb.sqlengine.session.resources.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

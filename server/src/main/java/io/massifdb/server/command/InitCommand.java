@@ -6,7 +6,7 @@ import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.kvapi.seam.TransportException;
 import io.massifdb.server.command.config.DurationConverter;
 import io.massifdb.server.seam.SystemClock;
-import io.massifdb.sqlengine.settings.DefaultIsolation;
+import io.massifdb.sqlengine.state.DefaultIsolation;
 import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.time.Duration;

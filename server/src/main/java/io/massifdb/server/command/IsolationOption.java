@@ -1,6 +1,6 @@
 package io.massifdb.server.command;
 
-import io.massifdb.sqlengine.settings.DefaultIsolation;
+import io.massifdb.sqlengine.state.DefaultIsolation;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;

@@ -17,7 +17,7 @@ import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.server.security.Certificates;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.server.security.Certificates;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.massifdb.server.console.history.ChartHistory;
 import io.massifdb.server.console.history.ClusterWatch;
 import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.server.node.Node;
-import io.massifdb.sqlengine.audit.AuditLog;
+import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -9,7 +9,7 @@ import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.log.ProcessLog;
 import io.massifdb.server.node.Node;
-import io.massifdb.sqlengine.session.Version;
+import io.massifdb.sqlengine.session.resources.Version;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;

@@ -12,7 +12,7 @@ import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.archive.DirectoryRules;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

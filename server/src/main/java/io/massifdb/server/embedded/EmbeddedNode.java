@@ -23,7 +23,7 @@ import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.server.seam.archive.NodeDestinations;
-import io.massifdb.sqlengine.audit.AuditLog;
+import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;

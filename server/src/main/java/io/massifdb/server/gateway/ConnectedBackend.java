@@ -1,8 +1,8 @@
 package io.massifdb.server.gateway;
 
-import io.massifdb.sqlengine.backend.Backend;
-import io.massifdb.sqlengine.backend.SessionReport;
 import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.state.activity.Backend;
+import io.massifdb.sqlengine.state.activity.SessionReport;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import io.netty.handler.ssl.SslHandler;

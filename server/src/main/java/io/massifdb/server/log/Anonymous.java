@@ -2,8 +2,8 @@ package io.massifdb.server.log;
 
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
-import io.massifdb.sqlengine.telemetry.QueryId;
-import io.massifdb.sqlengine.telemetry.SqlStateCode;
+import io.massifdb.sqlengine.statement.telemetry.QueryId;
+import io.massifdb.sqlengine.statement.telemetry.SqlStateCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

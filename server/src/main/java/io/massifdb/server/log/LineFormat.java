@@ -3,7 +3,7 @@ package io.massifdb.server.log;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.trace.TraceParent;
-import io.massifdb.sqlengine.telemetry.Quoted;
+import io.massifdb.sqlengine.statement.telemetry.Quoted;
 import java.math.BigDecimal;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;

@@ -1,6 +1,6 @@
 package io.massifdb.server.log;
 
-import io.massifdb.sqlengine.telemetry.SlowStatements;
+import io.massifdb.sqlengine.statement.telemetry.SlowStatements;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.massifdb.server.log;
 
-import io.massifdb.sqlengine.telemetry.Quoted;
+import io.massifdb.sqlengine.statement.telemetry.Quoted;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.sqlengine.backend.NodeQuestions;
+import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.systemcatalog.state.NodeMetrics;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.massifdb.server.node;
 
+import io.massifdb.backup.export.BackupHolds;
 import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.holds.Holds;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.ddl.gc.DroppedData.Waiting;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.sqlengine.backup.BackupHolds;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

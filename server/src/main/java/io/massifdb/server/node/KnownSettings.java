@@ -1,17 +1,17 @@
 package io.massifdb.server.node;
 
+import io.massifdb.backup.export.BackupSettings;
+import io.massifdb.backup.restore.RestoreSettings;
+import io.massifdb.backup.schedule.Schedules;
+import io.massifdb.changefeed.feed.FeedServices;
+import io.massifdb.changefeed.slot.ReplicationSettings;
 import io.massifdb.cluster.allocator.Thresholds;
 import io.massifdb.cluster.repair.RepairSettings;
 import io.massifdb.cluster.settings.MemberSettings;
-import io.massifdb.execution.feed.FeedServices;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.rangestore.StoreSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
-import io.massifdb.sqlengine.backup.BackupSettings;
-import io.massifdb.sqlengine.replication.ReplicationSettings;
-import io.massifdb.sqlengine.restore.RestoreSettings;
-import io.massifdb.sqlengine.schedule.Schedules;
-import io.massifdb.sqlengine.settings.DefaultIsolation;
+import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;

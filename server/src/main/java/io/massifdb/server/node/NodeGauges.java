@@ -3,7 +3,7 @@ package io.massifdb.server.node;
 import io.massifdb.cluster.metrics.JvmSource;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.metrics.Scrape;
-import io.massifdb.sqlengine.session.Version;
+import io.massifdb.sqlengine.session.resources.Version;
 import java.util.function.DoubleSupplier;
 
 /** The metrics that a node has in a real process, with clients and a JVM to speak of. */

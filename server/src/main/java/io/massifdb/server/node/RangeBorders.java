@@ -13,7 +13,7 @@ import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.KvSender;
-import io.massifdb.sqlengine.session.RangeAdministration;
+import io.massifdb.sqlengine.state.RangeAdministration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

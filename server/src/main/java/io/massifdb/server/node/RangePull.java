@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.backup.restore.RangeScatter;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.cluster.membership.NodeCondition;
@@ -11,7 +12,6 @@ import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.RandomSource;
-import io.massifdb.sqlengine.restore.RangeScatter;
 import io.massifdb.txnlayer.routing.RangeSender;
 import java.time.Duration;
 import java.util.ArrayList;

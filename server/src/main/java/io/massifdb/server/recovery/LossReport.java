@@ -23,7 +23,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.recovery.RangePlan;
 import io.massifdb.rangestore.recovery.SurveyedReplica;
 import io.massifdb.rangestore.recovery.UnfinishedTransaction;
-import io.massifdb.sqlengine.sequence.SequenceSkip;
+import io.massifdb.sqlengine.state.sequence.SequenceSkip;
 import io.massifdb.systemcatalog.database.KeyNames;
 import java.time.Instant;
 import java.util.ArrayList;

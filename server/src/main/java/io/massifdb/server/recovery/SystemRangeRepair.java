@@ -19,7 +19,7 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.recovery.RangePlan;
-import io.massifdb.sqlengine.sequence.SequenceSkip;
+import io.massifdb.sqlengine.state.sequence.SequenceSkip;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Set;

@@ -3,7 +3,7 @@ package io.massifdb.server.trace;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.kvapi.trace.TraceParent;
 import io.massifdb.kvapi.trace.Tracer;
-import io.massifdb.sqlengine.session.Version;
+import io.massifdb.sqlengine.session.resources.Version;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;

@@ -8,7 +8,7 @@ import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.security.Certificates;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -15,7 +15,7 @@ import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.SystemClock;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -10,7 +10,7 @@ import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Channel;
-import io.massifdb.sqlengine.audit.AuditSettings;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

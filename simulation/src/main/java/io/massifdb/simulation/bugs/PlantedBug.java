@@ -218,7 +218,7 @@ public enum PlantedBug {
   // ---- backups
   BACKUP_WITHOUT_REVISIONS(
       "an incremental backup promises every moment and has only the newest versions",
-      without("sqlengine.backup.PartVersions", "changesOf", "revisions", false)),
+      without("backup.export.PartVersions", "changesOf", "revisions", false)),
 
   // ---- placement
   VOTERS_NEVER_EXCHANGED(
@@ -228,7 +228,7 @@ public enum PlantedBug {
   // ---- sessions
   FINISHED_PORTAL_RUN_AGAIN(
       "a statement that the server repeats is taken for finished",
-      no("sqlengine.cursor.Portal", "rewind")),
+      no("sqlengine.execution.portal.Portal", "rewind")),
   RETRY_AFTER_SEEN(
       "a transaction is run again although its client has seen something of it",
       yes("sqlengine.transaction.SessionTransaction", "canRestart")),
@@ -245,7 +245,7 @@ public enum PlantedBug {
       no("rangestore.changes.ChangeLog", "missesUpTo")),
   ORDER_NOT_RECORDED(
       "a transaction keeps no journal for a published table",
-      no("sqlengine.replication.record.SessionJournal", "isPublished")),
+      no("sqlengine.transaction.journal.SessionJournal", "isPublished")),
   HOLDS_IGNORED(
       "garbage collection takes every hold for lost", yes("cluster.holds.Holds", "isLost")),
   HOLD_NOT_FENCED(

@@ -1,9 +1,9 @@
 package io.massifdb.simulation.workload;
 
+import io.massifdb.changefeed.decode.StreamServices;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.simulation.workload.Connection.Answer;
-import io.massifdb.sqlengine.replication.StreamServices;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Fate;
 import java.time.Duration;

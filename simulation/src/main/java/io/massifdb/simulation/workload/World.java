@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
+import io.massifdb.changefeed.decode.StreamServices;
 import io.massifdb.expression.SqlException;
-import io.massifdb.sqlengine.replication.StreamServices;
 import java.time.Duration;
 import java.util.function.Consumer;
 

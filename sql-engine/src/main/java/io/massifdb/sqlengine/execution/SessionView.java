@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.execution;
 
-import io.massifdb.expression.eval.EvaluationContext;
-import io.massifdb.sqlengine.routine.SessionRoutines;
-import io.massifdb.sqlfrontend.system.SystemContext;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.sqlengine.execution.routine.SessionRoutines;
+import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

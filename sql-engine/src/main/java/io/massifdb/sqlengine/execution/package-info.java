@@ -1,4 +1,5 @@
-/** Runs plans in the session's transaction: for the client, and for the server's own statements. */
+/// Runs plans in the session's transaction. Triggers and the actions of foreign keys belong here,
+/// because they run plans in turn. Start with [PlanExecutor].
 @NullMarked
 package io.massifdb.sqlengine.execution;
 

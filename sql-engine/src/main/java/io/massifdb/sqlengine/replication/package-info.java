@@ -1,5 +1,5 @@
 /// Change streams by PostgreSQL's logical replication protocol. A session reaches them through
-/// [io.massifdb.sqlengine.replication.SessionReplication].
+/// [io.massifdb.changefeed.protocol.SessionReplication].
 ///
 /// | package | job |
 /// |---|---|

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.admission.Priority;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlengine.state.settings.Interruption;
 import org.jspecify.annotations.Nullable;
 
 /**

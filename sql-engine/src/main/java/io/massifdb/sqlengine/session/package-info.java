@@ -1,8 +1,5 @@
-/**
- * One client's conversation: {@link io.massifdb.sqlengine.session.Session} answers the protocol's
- * messages, {@code StatementRunner} dispatches each statement, and {@code SessionWiring} builds the
- * parts that run it.
- */
+/// One client's conversation. [Session] answers the protocol's messages, and `SessionWiring` builds
+/// the parts that it needs.
 @NullMarked
 package io.massifdb.sqlengine.session;
 

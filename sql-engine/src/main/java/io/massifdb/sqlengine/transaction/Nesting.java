@@ -42,7 +42,7 @@ public final class Nesting {
     lastingEffects++;
   }
 
-  long lastingEffects() {
+  public long lastingEffects() {
     return lastingEffects;
   }
 }

@@ -7,6 +7,7 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.sqlengine.state.AdvisoryKeys;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.Transaction;

@@ -5,7 +5,7 @@ import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.sqlengine.session.Interruption;
+import io.massifdb.sqlengine.state.settings.Interruption;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -13,12 +13,10 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlengine.audit.SessionAudit;
-import io.massifdb.sqlengine.backend.ShownTransaction;
-import io.massifdb.sqlengine.constraint.DeferredReferences;
-import io.massifdb.sqlengine.notification.NotificationRequests;
-import io.massifdb.sqlengine.schemachange.SchemaWork;
-import io.massifdb.sqlengine.settings.SessionSettings;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
+import io.massifdb.sqlengine.state.audit.SessionAudit;
+import io.massifdb.sqlengine.state.notification.NotificationRequests;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
 import io.massifdb.txnlayer.CommitAmbiguousException;
@@ -158,7 +156,7 @@ public final class SessionTransaction {
     return open.token().map(TransactionToken::encode).orElse("");
   }
 
-  boolean hasWritten() {
+  public boolean hasWritten() {
     Transaction open = transaction;
     return open != null && open.hasWrites();
   }
@@ -214,7 +212,7 @@ public final class SessionTransaction {
   }
 
   /** BEGIN; statements of the same query text before it become part of the block. */
-  void beginBlock(TransactionModes modes) {
+  public void beginBlock(TransactionModes modes) {
     ensure();
     status = Status.BLOCK;
     setModes(modes);
@@ -279,7 +277,7 @@ public final class SessionTransaction {
    * The whole transaction reads as of a time in the past: rows and catalog. Only as long as it has
    * read nothing; from then on it is read-only.
    */
-  void readPast(AsOf clause, LongUnaryOperator chosen) {
+  public void readPast(AsOf clause, LongUnaryOperator chosen) {
     if (status == Status.IMPLICIT && clause.equals(pastClause)) {
       return; // the same statement, described before
     }
@@ -437,7 +435,7 @@ public final class SessionTransaction {
   /**
    * Whether a write of a later statement would fail if a row that is read now changed before it.
    */
-  boolean mayConflictLater() {
+  public boolean mayConflictLater() {
     return status == Status.BLOCK && !readOnly && isolation != IsolationLevel.READ_COMMITTED;
   }
 
@@ -453,7 +451,7 @@ public final class SessionTransaction {
     clientHasSeen = true;
   }
 
-  boolean canRestart() {
+  public boolean canRestart() {
     return !clientHasSeen && !exported && !schema.isChanged();
   }
 
@@ -601,7 +599,7 @@ public final class SessionTransaction {
    * Drops the attempt and stands as before the first statement: the same block, a new begin
    * timestamp.
    */
-  void restart() {
+  public void restart() {
     Transaction open = transaction;
     if (open != null) {
       open.rollback();
@@ -624,7 +622,7 @@ public final class SessionTransaction {
   }
 
   /** The same, but a statement that has waited for its locks keeps them for its run. */
-  void endPreparation() {
+  public void endPreparation() {
     if (locks.owner().hasQueuedLocks()) {
       locks.retain();
     }
@@ -636,7 +634,7 @@ public final class SessionTransaction {
   }
 
   /** The client has prepared a statement and not run it. */
-  void releaseUnusedLocks() {
+  public void releaseUnusedLocks() {
     if (status == Status.IDLE) {
       locks.releaseTo(0);
     }
@@ -693,7 +691,7 @@ public final class SessionTransaction {
   /**
    * After a failure. If no savepoint can save the transaction, others need not wait for its end.
    */
-  void releaseRows() {
+  public void releaseRows() {
     Transaction open = transaction;
     if (open != null && savepoints.isEmpty()) {
       open.rollback();

@@ -8,7 +8,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.TransactionCoordinator;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 
 /**
  * {@code pg_export_snapshot()} and SET TRANSACTION SNAPSHOT. An importer reads the past as under AS

@@ -15,7 +15,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.sqlengine.plancache.PlannedStatement;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.StatementRetryException;
 import java.util.List;

@@ -10,7 +10,6 @@ import io.massifdb.ddl.store.CatalogDraft;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.NewerLabels;
-import io.massifdb.sqlengine.schemachange.SchemaWork;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;
@@ -70,7 +69,7 @@ public final class TransactionSchema {
     return inDdl ? draft.recording() : draft.catalog();
   }
 
-  NewerLabels newerLabels() {
+  public NewerLabels newerLabels() {
     return new NewestLabels(catalogStore);
   }
 

@@ -2,8 +2,8 @@ package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlengine.settings.SessionSettings;
-import io.massifdb.sqlengine.settings.SettingDefinition;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.txnlayer.Fate;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;

@@ -1,7 +1,5 @@
-/**
- * A session's transaction as SQL sees it: its states, commands, commit, retries, and table and
- * advisory locks.
- */
+/// A session's transaction as SQL sees it: its states, savepoints, catalog, and table and advisory
+/// locks. Start with [SessionTransaction].
 @NullMarked
 package io.massifdb.sqlengine.transaction;
 

@@ -7,7 +7,7 @@ import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.server.embedded.EmbeddedCluster;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.services.SqlServices;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.seam.VirtualThreadScheduler;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.testkit.InMemoryEntries;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;

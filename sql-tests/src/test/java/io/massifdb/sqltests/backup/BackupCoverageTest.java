@@ -5,10 +5,10 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.cluster.archive.Seal;
-import io.massifdb.ddl.backup.BackupChain;
-import io.massifdb.ddl.backup.BackupCollection;
-import io.massifdb.ddl.backup.Manifest;
+import io.massifdb.backup.archive.Seal;
+import io.massifdb.backup.manifest.BackupChain;
+import io.massifdb.backup.manifest.BackupCollection;
+import io.massifdb.backup.manifest.Manifest;
 import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.sqltests.TestCluster;
 import io.massifdb.testkit.SeededRandom;

@@ -4,11 +4,11 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static io.massifdb.sqltests.changefeed.FeedReading.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.execution.feed.ChangeFeed;
-import io.massifdb.execution.feed.FeedEvent;
+import io.massifdb.changefeed.feed.ChangeFeed;
+import io.massifdb.changefeed.feed.FeedEvent;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.sqlengine.history.History;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.services.SqlServices;
+import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.kvapi.Key;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;

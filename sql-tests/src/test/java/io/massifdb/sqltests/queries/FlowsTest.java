@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.server.process.NodeProcess;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;

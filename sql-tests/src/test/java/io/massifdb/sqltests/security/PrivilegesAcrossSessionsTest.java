@@ -9,7 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlengine.session.SqlServices;
+import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

@@ -5,7 +5,7 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.sqlengine.telemetry.SlowStatements;
+import io.massifdb.sqlengine.statement.telemetry.SlowStatements;
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;

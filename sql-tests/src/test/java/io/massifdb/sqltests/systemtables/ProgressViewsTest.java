@@ -4,9 +4,9 @@ import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.sqlengine.backend.Backend;
-import io.massifdb.sqlengine.backend.LocalBackends;
-import io.massifdb.sqlengine.backend.StatementProgress;
+import io.massifdb.sqlengine.state.activity.Backend;
+import io.massifdb.sqlengine.state.activity.LocalBackends;
+import io.massifdb.sqlengine.state.activity.StatementProgress;
 import io.massifdb.sqltests.TestCluster;
 import io.massifdb.systemcatalog.state.Progress.IndexCommand;
 import io.massifdb.systemcatalog.state.Progress.IndexPhase;

@@ -3,7 +3,7 @@ package io.massifdb.server.embedded.storage;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Engine;
-import io.massifdb.sqlengine.audit.AuditLog;
+import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.io.IOException;
 
 /** The files and the engine of one embedded node. They stay open while the node is killed. */

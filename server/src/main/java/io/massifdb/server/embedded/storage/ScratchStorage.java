@@ -4,7 +4,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.engine.RocksSettings;
-import io.massifdb.sqlengine.audit.AuditLog;
+import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.util.function.Supplier;
 
 /** The storage of a {@code mem:} database: nothing of it outlasts {@link #close}. */

@@ -1,0 +1,98 @@
+package io.massifdb.backup.manifest;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ClusterDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collect.Each;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * Whose rows a backup holds.
+ *
+ * @param ids of databases or of relations, ascending; empty for the cluster
+ */
+public record BackupScope(Kind kind, List<Long> ids) {
+  public static final BackupScope CLUSTER = new BackupScope(Kind.CLUSTER, List.of());
+
+  /** What the ids stand for. Manifests hold the constant's name. */
+  public enum Kind {
+    CLUSTER,
+    DATABASES,
+    TABLES
+  }
+
+  public BackupScope {
+    ids = List.copyOf(new TreeSet<>(ids));
+  }
+
+  /** Whether the backup has the object's content, and not just its definition. */
+  public boolean holds(Descriptor descriptor) {
+    return switch (kind) {
+      case CLUSTER -> true;
+      case DATABASES -> has(databaseOf(descriptor));
+      case TABLES ->
+          has(descriptor.id())
+              || (descriptor instanceof SequenceDescriptor sequence
+                  && has(sequence.ownerTableId()));
+    };
+  }
+
+  /// Adds every table that is a partition of one of its tables, at any depth, in any of these
+  /// versions of descriptors.
+  public BackupScope withPartitions(Collection<? extends Descriptor> versions) {
+    if (kind != Kind.TABLES) {
+      return this;
+    }
+    Map<Long, List<Long>> children = new HashMap<>();
+    for (Descriptor version : versions) {
+      if (version instanceof TableDescriptor table && table.isPartition()) {
+        children
+            .computeIfAbsent(table.partitioning().parentId(), _ -> new ArrayList<>())
+            .add(table.id());
+      }
+    }
+    List<Long> all = new ArrayList<>(ids);
+    for (int i = 0; i < all.size(); i++) {
+      all.addAll(Objects.requireNonNullElse(children.remove(all.get(i)), List.of()));
+    }
+    return new BackupScope(kind, all);
+  }
+
+  /// Whether it lists a partitioned table, which any other table may join later.
+  public boolean hasPartitionedTable(CatalogSnapshot catalog) {
+    return Each.any(
+        ids, id -> catalog.table(id).filter(TableDescriptor::isPartitioned).isPresent());
+  }
+
+  /// Whether the object is a partition of a table that it lists.
+  public boolean holdsParentOf(Descriptor descriptor) {
+    return descriptor instanceof TableDescriptor table && has(table.partitioning().parentId());
+  }
+
+  private boolean has(long id) {
+    return Collections.binarySearch(ids, id) >= 0;
+  }
+
+  /** -1 for what belongs to the whole cluster. */
+  public static long databaseOf(Descriptor descriptor) {
+    return switch (descriptor) {
+      case DatabaseDescriptor database -> database.id();
+      case SchemaDescriptor schema -> schema.databaseId();
+      case Relation relation -> relation.databaseId();
+      case RoleDescriptor _, ClusterDescriptor _ -> -1;
+    };
+  }
+}

@@ -1,0 +1,94 @@
+package io.massifdb.backup.restore;
+
+import io.massifdb.backup.restore.catalog.EntryRewriter;
+import io.massifdb.backup.restore.catalog.RestoreTask;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.spill.EntrySorter;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.SortedEntries;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.txnlayer.ingest.Ingester;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ingests the rows of one task under their new keys. The leaseholders draw the timestamps, so those
+ * of the backup do not matter, and they pass over entries that an earlier try has written.
+ */
+final class PieceLoad {
+  private final BulkServices bulk;
+  private final Timestamp snapshot;
+  private final Deque<EntryRewriter> indexes;
+  private @Nullable KeySpan current;
+  private long rows;
+  private long bytes;
+
+  /**
+   * @param snapshot of a transaction that stays open meanwhile
+   */
+  PieceLoad(RestoreTask.Load load, BulkServices bulk, Timestamp snapshot) {
+    this.bulk = bulk;
+    this.snapshot = snapshot;
+    this.indexes = new ArrayDeque<>(EntryRewriter.of(load.owners(), load.ids()));
+  }
+
+  Loaded run(RowsAtMoment source) {
+    try (EntrySorter reordered = bulk.sorter(2);
+        Ingester ascending = ingester();
+        Ingester rest = ingester()) {
+      SortedEntries.Visitor direct = ascending::add;
+      SortedEntries.Visitor sorted = reordered::add;
+      source.forEach((key, value) -> {
+        EntryRewriter index = indexOf(key);
+        if (index != null) {
+          index.rewrite(key, value, index.keepsOrder() ? direct : sorted);
+          rows += index.holdsRows() ? 1 : 0;
+          bytes += key.length() + value.length;
+        }
+      });
+      ascending.finish();
+      Key[] last = {Key.MIN};
+      reordered.drain((key, value) -> {
+        if (key.equals(last[0])) {
+          collide(new KeyValue(key, value));
+        }
+        last[0] = key;
+        rest.add(key, value);
+      });
+      rest.finish();
+    }
+    return new Loaded(rows, bytes);
+  }
+
+  /** Null for a key of something that is not restored. Keys ascend. */
+  private @Nullable EntryRewriter indexOf(Key key) {
+    for (; !indexes.isEmpty(); indexes.removeFirst(), current = null) {
+      if (current == null) {
+        current = indexes.getFirst().span();
+      }
+      if (key.compareTo(current.end()) < 0) {
+        return key.compareTo(current.start()) >= 0 ? indexes.getFirst() : null;
+      }
+    }
+    return null;
+  }
+
+  private Ingester ingester() {
+    return bulk.transactions()
+        .ingester(new Ingester.Target(snapshot, null, PieceLoad::collide, bulk.cancelled()));
+  }
+
+  private static void collide(KeyValue entry) {
+    throw new SqlException(
+        SqlState.UNIQUE_VIOLATION,
+        "two restored rows have the same key",
+        "The table's new id is " + KeyCodec.tableId(entry.key().bytes()) + ".",
+        null);
+  }
+}

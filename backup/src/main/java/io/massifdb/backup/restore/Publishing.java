@@ -1,0 +1,165 @@
+package io.massifdb.backup.restore;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.backup.export.BackupServices;
+import io.massifdb.backup.restore.catalog.ClusterRestoration;
+import io.massifdb.backup.restore.catalog.IdMap;
+import io.massifdb.backup.restore.catalog.Restoration;
+import io.massifdb.backup.restore.catalog.Selection;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.cluster.job.JobRun;
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.store.CatalogCommit;
+import io.massifdb.ddl.store.CatalogDraft;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.store.DroppedKeys;
+import io.massifdb.ddl.store.LargeObjectKeys;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * The one transaction that makes a restore visible. It also marks the job as past cancelling, so
+ * the job's record tells whether a commit with a lost answer took effect.
+ */
+final class Publishing {
+  private static final int ATTEMPTS_MAX = 50;
+
+  private final BackupServices services;
+  private final Selection selection;
+  private final IdMap ids;
+
+  Publishing(BackupServices services, Selection selection, IdMap ids) {
+    this.services = services;
+    this.selection = selection;
+    this.ids = ids;
+  }
+
+  /** Returns the catalog with the restored objects; throws if they do not fit into it now. */
+  Restoration check() {
+    Transaction reader = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      Restoration restoration =
+          publications().applyTo(Restoration.of(selection, ids, services.catalog().read(reader)));
+      keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
+      return restoration;
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  /** Returns when every node knows the objects. */
+  void run(JobRun run) {
+    for (int attempt = 1; ; attempt++) {
+      run.check();
+      CatalogCommit commit;
+      Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
+      try {
+        commit = write(writer, run);
+        writer.commit();
+      } catch (TransactionException | StaleCatalogException e) {
+        if (!StatementErrors.isRetryable(e)) {
+          throw e;
+        }
+        if (attempt == ATTEMPTS_MAX) {
+          throw StatementErrors.sql(e, services.catalog().latest(), EvaluationContext.NONE);
+        }
+        continue;
+      } finally {
+        writer.rollback();
+      }
+      services.catalog().publish(commit, Set.of(), List.of(), run::check);
+      return;
+    }
+  }
+
+  private CatalogCommit write(Transaction writer, JobRun run) {
+    CatalogStore catalog = services.catalog();
+    writer.beginStatement();
+    keptDatabases().forEach(database -> moveLargeObjects(writer, database, run));
+    catalog.catchUp(writer);
+    CatalogDraft draft = catalog.draft(catalog.latest());
+    RestoredPublications publications = publications();
+    CatalogSnapshot restored =
+        publications.applyTo(Restoration.of(selection, ids, draft.recording())).catalog();
+    catalog.change(writer, draft, restored);
+    publications.record(restored, writer);
+    run.commitTo(writer);
+    return catalog.write(writer, draft);
+  }
+
+  private RestoredPublications publications() {
+    return new RestoredPublications(
+        selection, ids, services.settings().isActive(FormatFeature.ORDERED_CHANGES));
+  }
+
+  /** Those that keep their ids. Sessions see their large objects, which are ingested elsewhere. */
+  private List<DatabaseDescriptor> keptDatabases() {
+    return Each.filter(selection.wholeDatabases(), it -> ids.exists(it.id()));
+  }
+
+  private void requireNoLargeObjects(Transaction transaction, DatabaseDescriptor database) {
+    ScanSpec first = ScanSpec.all(LargeObjectKeys.entries(ids.id(database.id()))).withLimit(1);
+    forEach(
+        transaction,
+        first,
+        _ -> {
+          throw ClusterRestoration.notEmpty(
+              "large objects in database \"" + database.name() + "\"");
+        });
+  }
+
+  private void moveLargeObjects(Transaction writer, DatabaseDescriptor database, JobRun run) {
+    requireNoLargeObjects(writer, database);
+    byte[] staged = KeyCodec.tablePrefix(ids.storageId(database.id()));
+    Key place = new Key(KeyCodec.tablePrefix(ids.id(database.id())));
+    forEach(
+        writer,
+        ScanSpec.all(KeySpan.prefix(new Key(staged))),
+        pair -> {
+          run.check();
+          byte[] key = pair.key().bytes();
+          writer.put(
+              Keys.append(place, Arrays.copyOfRange(key, staged.length, key.length)),
+              requireNonNull(pair.value()),
+              null);
+        });
+    drop(services, writer, ids.storageId(database.id()));
+  }
+
+  /** Hands what lies under an id to the removal of dropped data. */
+  static void drop(BackupServices services, Transaction writer, long storageId) {
+    writer.put(
+        DroppedKeys.of(KeyCodec.tablePrefix(storageId), services.settings()::isActive),
+        new byte[0],
+        null);
+  }
+
+  static void forEach(Transaction transaction, ScanSpec spec, Consumer<KeyValue> action) {
+    try (ScanCursor cursor = transaction.scan(spec)) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        if (chunk instanceof ScanChunk.Pairs(var pairs)) {
+          pairs.forEach(action);
+        }
+      }
+    }
+  }
+}

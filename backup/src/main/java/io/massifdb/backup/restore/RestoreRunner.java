@@ -1,0 +1,191 @@
+package io.massifdb.backup.restore;
+
+import io.massifdb.backup.archive.DataFile;
+import io.massifdb.backup.export.BackupServices;
+import io.massifdb.backup.manifest.BackupChain;
+import io.massifdb.backup.manifest.BackupCollection;
+import io.massifdb.backup.manifest.Coverage;
+import io.massifdb.backup.restore.catalog.IdMap;
+import io.massifdb.backup.restore.catalog.RestoreCodec;
+import io.massifdb.backup.restore.catalog.RestoreDetails;
+import io.massifdb.backup.restore.catalog.RestoreTask;
+import io.massifdb.backup.restore.catalog.RestoreTasks;
+import io.massifdb.backup.restore.catalog.Selection;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.cluster.job.JobRun;
+import io.massifdb.cluster.job.JobRunner;
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.cluster.settings.StoredSettings;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.archive.Destinations;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.planner.statistics.TableStatistics;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The job of a RESTORE:
+ *
+ * <pre>
+ * check every file -> split ranges -> ingest the pieces -> sequences, statistics
+ *   -> publish in one transaction -> cluster settings
+ * </pre>
+ *
+ * The rows lie under ids that no catalog has until then, so nobody sees them, and every step before
+ * the commit can be repeated. Checks and pieces are checkpointed one by one.
+ */
+public final class RestoreRunner implements JobRunner {
+  private final BackupServices services;
+  private final RestoreServices restore;
+  private final Destinations destinations;
+  private final Scheduler scheduler;
+  private final NodeId self;
+  private final RestoreWorker worker;
+
+  /** From now on the node also takes tasks of the restores that run elsewhere. */
+  public RestoreRunner(
+      BackupServices services, RestoreServices restore, Scheduler scheduler, NodeId self) {
+    this.services = services;
+    this.destinations = services.backups().destinations();
+    this.restore = restore;
+    this.scheduler = scheduler;
+    this.self = self;
+    this.worker = new RestoreWorker(services, destinations, restore);
+    worker.serve(services.backends().questions());
+  }
+
+  @Override
+  public byte[] run(JobRun run) {
+    RestoreDetails details = RestoreCodec.details(run.details());
+    if (run.isCommitted()) {
+      services.catalog().settle(Set.of(), run::check);
+    } else {
+      restore(run, details);
+    }
+    if (details.request().isOfCluster()) {
+      settings(chain(details)).forEach(services.storedSettings()::set);
+    }
+    return new byte[0];
+  }
+
+  private BackupChain chain(RestoreDetails details) {
+    return new BackupCollection(destinations.open(details.source().uri()))
+        .load(details.chain(), details.backup(), details.source().seal());
+  }
+
+  static List<DataFile> files(BackupChain chain) {
+    return chain.manifests().stream().flatMap(it -> it.files().stream()).toList();
+  }
+
+  static SortedMap<String, String> settings(BackupChain chain) {
+    return StoredSettings.decode(
+        Each.filter(chain.last().systemEntries(), it -> it.key().startsWith(Keys.SETTINGS)));
+  }
+
+  private void restore(JobRun run, RestoreDetails details) {
+    BackupChain chain = chain(details);
+    Selection selection =
+        Selection.of(chain.catalogAt(details.source().moment()), details.request());
+    // A node of an older release may have started the job without this check.
+    new Coverage(chain).require(selection.owners(), selection.source());
+    IdMap ids = details.ids();
+    RestoreTasks tasks = RestoreTasks.of(run.id(), details, selection, files(chain));
+    RestoreProgress progress = new RestoreProgress(run, tasks);
+    dispatch(run, progress.checks());
+    for (RestoreTask task : progress.loads().open().values()) {
+      run.check();
+      border(task).ifPresent(key -> changeBorders(() -> restore.ranges().splitAt(key)));
+    }
+    dispatch(run, progress.loads());
+    if (Each.any(tasks.loads(), it -> border(it).isPresent())) {
+      releaseBorders(ids);
+    }
+
+    Publishing publishing = new Publishing(services, selection, ids);
+    CatalogSnapshot restored = publishing.check().catalog();
+    new RestoredSequences(services.transactions(), restore.sequences(), restored, run::check)
+        .set(selection, ids, chain.manifests(), details.source().moment());
+    List<Long> analyzed = analyze(run, selection, ids, restored);
+    publishing.run(run);
+    restore.usage().analyzed(analyzed, /* automatically= */ true);
+  }
+
+  private void dispatch(JobRun run, RestoreProgress.Phase phase) {
+    new TaskDispatch(services, scheduler, worker, self, run).run(phase.open(), phase::done);
+  }
+
+  private static Optional<Key> border(RestoreTask task) {
+    return Optional.ofNullable(task.load()).map(RestoreTask.Load::border);
+  }
+
+  /** The borders were made as by hand, so that the empty ranges were not merged again. */
+  private void releaseBorders(IdMap ids) {
+    Key start = new Key(KeyCodec.tablePrefix(ids.first()));
+    Key end = new Key(KeyCodec.tablePrefix(ids.first() + ids.renumbered().size()));
+    changeBorders(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
+  }
+
+  /** A range refuses only while it is busy or unavailable, so the job tries again. */
+  private static void changeBorders(Runnable change) {
+    try {
+      change.run();
+    } catch (SqlException e) {
+      throw new SqlException(SqlState.CANNOT_CONNECT_NOW, e.message());
+    }
+  }
+
+  /** Stores the statistics late, since those of a table that no catalog has are soon removed. */
+  private List<Long> analyze(JobRun run, Selection selection, IdMap ids, CatalogSnapshot restored) {
+    SortedMap<Long, TableStatistics> sampled = new TreeMap<>();
+    for (TableDescriptor old : selection.storedTables()) {
+      run.check();
+      TableDescriptor table = restored.table(ids.id(old.id())).orElseThrow();
+      TableStatistics statistics =
+          restore.sampler().sample(restore.planner().indexedLayout(table, restored), run::check);
+      if (statistics.rows() > 0) {
+        sampled.put(table.id(), statistics);
+      }
+    }
+    sampled.forEach(restore.statistics()::put);
+    return List.copyOf(sampled.keySet());
+  }
+
+  /** Reads nothing of the backup, whose loss may be why the job failed. */
+  @Override
+  public void cleanUp(JobRun run) {
+    RestoreDetails details = RestoreCodec.details(run.details());
+    IdMap ids = details.ids();
+    Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
+    try {
+      writer.beginStatement();
+      run.fence(writer);
+      details.storageIds().forEach(id -> Publishing.drop(services, writer, id));
+      writer.commit();
+    } finally {
+      writer.rollback();
+    }
+    releaseBorders(ids);
+    MetaEntries entries = services.catalog().entries();
+    for (long id : details.sequenceIds()) {
+      Key key = CatalogKeys.sequence(id);
+      byte[] position = entries.get(key);
+      if (position != null) {
+        var _ = entries.compareAndRemove(key, position);
+      }
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package io.massifdb.backup.restore;
+
+import io.massifdb.backup.archive.DataFile;
+import io.massifdb.backup.archive.DataFiles;
+import io.massifdb.backup.export.BackupServices;
+import io.massifdb.backup.restore.catalog.RestoreCodec;
+import io.massifdb.backup.restore.catalog.RestoreTask;
+import io.massifdb.cluster.job.JobErrors;
+import io.massifdb.cluster.job.JobStatus;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Account;
+import io.massifdb.kvapi.admission.Priority;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.archive.ArchiveException;
+import io.massifdb.kvapi.archive.Destination;
+import io.massifdb.kvapi.archive.Destinations;
+import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.statement.telemetry.Quoted;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionException;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does the tasks of restores on this node, for a job that runs here or elsewhere.
+ *
+ * <p>A task may outlive its job, whose clean-up hands the new spans to the removal of dropped data.
+ * So a load opens a snapshot and then finds the job still running. The removal waits for that
+ * snapshot, and once it has cleared a span the range refuses to ingest under an older one.
+ */
+final class RestoreWorker {
+  /** The question is a task. The answer is what was {@link Loaded}, or empty if it failed. */
+  static final String TASK = "restore task";
+
+  /** The answer is one byte if the node wants tasks, else empty. */
+  static final String READY = "restore ready";
+
+  private static final Logger LOG = LoggerFactory.getLogger(RestoreWorker.class);
+  private static final long SORT_BYTES = 64 << 20;
+  private static final Duration LOOK = Duration.ofSeconds(2);
+
+  private final BackupServices services;
+  private final RestoreServices restore;
+  private final Destinations destinations;
+
+  RestoreWorker(BackupServices services, Destinations destinations, RestoreServices restore) {
+    this.services = services;
+    this.destinations = destinations;
+    this.restore = restore;
+  }
+
+  void serve(NodeQuestions questions) {
+    questions.answer(READY, _ -> new byte[restore.scatter().takesRanges() ? 1 : 0]);
+    questions.answer(TASK, this::answer);
+  }
+
+  private byte[] answer(byte[] question) {
+    RestoreTask task = RestoreCodec.task(question);
+    try (Work _ = restore.admission().begin(new Account(Priority.BACKGROUND), StopSignal.NEVER)) {
+      return run(task, new JobWatch(task.jobId())).encode();
+    } catch (ArchiveException | SqlException | TransactionException e) {
+      // The job's own node does the task then, and its error is the job's.
+      LOG.info(
+          "task of a restore failed: job={} cause={}",
+          task.jobId(),
+          new Quoted(JobErrors.toSql(e).message()));
+      return new byte[0];
+    }
+  }
+
+  /**
+   * @param cancelled asked for each entry; throws to give up
+   */
+  Loaded run(RestoreTask task, Runnable cancelled) {
+    Destination destination = destinations.open(task.source().uri());
+    RestoreTask.Load load = task.load();
+    if (load == null) {
+      for (DataFile file : task.files()) {
+        cancelled.run();
+        DataFiles.verify(destination, file, task.source().seal());
+      }
+      return Loaded.NOTHING;
+    }
+    Transaction holder = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      Timestamp snapshot = holder.readTimestamp();
+      requireRunning(task.jobId());
+      Optional.ofNullable(load.border()).ifPresent(restore.scatter()::pull);
+      BulkServices bulk =
+          new BulkServices(
+              services.transactions(),
+              new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, restore.memory()),
+              restore.spill(),
+              EvaluationContext.NONE,
+              cancelled);
+      return new PieceLoad(load, bulk, snapshot)
+          .run(new RowsAtMoment(task, load.span(), destination, bulk));
+    } finally {
+      holder.rollback();
+    }
+  }
+
+  private void requireRunning(long jobId) {
+    if (services.jobs().find(jobId).filter(it -> it.status() == JobStatus.RUNNING).isEmpty()) {
+      throw new SqlException(SqlState.QUERY_CANCELED, "job " + jobId + " is not running");
+    }
+  }
+
+  /** Looks at the job of another node now and then. */
+  private final class JobWatch implements Runnable {
+    private final long jobId;
+    private long lookedNanos = services.clock().monotonicNanos();
+
+    JobWatch(long jobId) {
+      this.jobId = jobId;
+    }
+
+    @Override
+    public void run() {
+      long now = services.clock().monotonicNanos();
+      if (now - lookedNanos > LOOK.toNanos()) {
+        lookedNanos = now;
+        requireRunning(jobId);
+      }
+    }
+  }
+}

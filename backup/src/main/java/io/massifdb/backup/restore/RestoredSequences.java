@@ -1,0 +1,178 @@
+package io.massifdb.backup.restore;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.backup.manifest.Coverage;
+import io.massifdb.backup.manifest.Manifest;
+import io.massifdb.backup.restore.catalog.IdMap;
+import io.massifdb.backup.restore.catalog.Selection;
+import io.massifdb.backup.restore.catalog.SequenceColumn;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.Numeric;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlengine.state.sequence.SavedPositions;
+import io.massifdb.sqlengine.state.sequence.SequenceStore;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Sets the restored sequences to where the backup that covers the moment found them, and then
+/// beyond the restored rows. A backup reads positions some time after its end, so a sequence that
+/// was ever set by hand may have been set back after the moment.
+final class RestoredSequences {
+  private final TransactionCoordinator transactions;
+  private final SequenceStore sequences;
+  private final CatalogSnapshot restored;
+  private final Runnable cancelled;
+
+  /**
+   * @param restored the catalog that will be published; the rows are in place
+   */
+  RestoredSequences(
+      TransactionCoordinator transactions,
+      SequenceStore sequences,
+      CatalogSnapshot restored,
+      Runnable cancelled) {
+    this.transactions = transactions;
+    this.sequences = sequences;
+    this.restored = restored;
+    this.cancelled = cancelled;
+  }
+
+  /// Warns of the sequences that may have been set back, and whose values no numeric column shows.
+  static List<String> remarks(Selection selection, Manifest last) {
+    SavedPositions saved = new SavedPositions(last.systemEntries());
+    Map<Long, List<SequenceColumn>> users =
+        SequenceColumn.bySequence(selection.storedTables(), selection.chosen());
+    List<Relation> doubtful = new ArrayList<>();
+    for (Relation relation : selection.chosen().relations()) {
+      if (relation instanceof SequenceDescriptor sequence && saved.wasEverSet(sequence)) {
+        List<SequenceColumn> columns = users.getOrDefault(sequence.id(), List.of());
+        if (columns.isEmpty() || !Each.all(columns, SequenceColumn::holdsNumbers)) {
+          doubtful.add(sequence);
+        }
+      }
+    }
+    return doubtful.isEmpty()
+        ? List.of()
+        : List.of(
+            "check these sequences if setval or RESTART set them back after the restored moment: "
+                + Coverage.names(doubtful, selection.source()));
+  }
+
+  void set(Selection selection, IdMap ids, List<Manifest> layers, Timestamp moment) {
+    SavedPositions saved = new SavedPositions(layers.getLast().systemEntries());
+    boolean between = layers.size() > 1 && moment.isBefore(layers.getLast().end());
+    SavedPositions before =
+        between ? new SavedPositions(layers.get(layers.size() - 2).systemEntries()) : saved;
+    Map<Long, List<SequenceColumn>> users =
+        SequenceColumn.bySequence(
+            Each.map(selection.storedTables(), it -> restored.table(ids.id(it.id())).orElseThrow()),
+            restored);
+    for (Relation relation : selection.chosen().relations()) {
+      if (relation instanceof SequenceDescriptor old
+          && restored.relation(ids.id(old.id())).orElse(null) instanceof SequenceDescriptor copy) {
+        cancelled.run();
+        SequencePosition position = saved.of(old);
+        if (saved.wasSetSince(before, old)) {
+          position = further(copy, position, before.of(old));
+        }
+        for (SequenceColumn user : users.getOrDefault(copy.id(), List.of())) {
+          // A sequence that has cycled is meant to lie behind its rows.
+          if (user.holdsNumbers() && (saved.wasEverSet(old) || (user.owned() && !copy.cycle()))) {
+            position = beyond(user, copy, position);
+          }
+        }
+        if (!position.equals(new SequencePosition(copy.start(), false))) {
+          sequences.set(copy, position);
+        }
+      }
+    }
+  }
+
+  private static SequencePosition further(
+      SequenceDescriptor sequence, SequencePosition one, SequencePosition other) {
+    if (one.value() == other.value()) {
+      return one.called() ? one : other;
+    }
+    return (one.value() > other.value()) == (sequence.increment() > 0) ? one : other;
+  }
+
+  /// If the column leads the primary key, the scan ends at the first value that counts.
+  private SequencePosition beyond(
+      SequenceColumn user, SequenceDescriptor sequence, SequencePosition saved) {
+    TableDescriptor table = user.table();
+    IndexLayout primary = TableLayout.of(table, "").primary();
+    IndexColumn leading = table.primary().columns().getFirst();
+    boolean ordered = leading.columnId() == user.column().id();
+    ScanSpec all = ScanSpec.all(primary.span());
+    boolean backwards = ordered && leading.descending() != (sequence.increment() > 0);
+    @Nullable Object[] row = new @Nullable Object[table.columns().size()];
+    int ordinal = table.ordinal(user.column().id());
+    SequencePosition position = saved;
+    Transaction reader = transactions.begin(IsolationLevel.REPEATABLE_READ, true);
+    try (ScanCursor cursor = reader.scan(backwards ? all.reversed() : all)) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        cancelled.run();
+        for (KeyValue pair : ((ScanChunk.Pairs) chunk).pairs()) {
+          Work.checkpoint();
+          primary.decode(pair.key().bytes(), requireNonNull(pair.value()), row);
+          SequencePosition used = usedPosition(row[ordinal], sequence, saved);
+          if (used != null) {
+            position = further(sequence, position, used);
+            if (ordered) {
+              return position;
+            }
+          }
+        }
+      }
+      return position;
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  /// The position after which the sequence gives only values beyond this one. It lies whole steps
+  /// from the saved position, because sequences that share a column differ by their remainders.
+  /// Returns null if no value would be left, as behind a row that has the greatest id as a marker.
+  private static @Nullable SequencePosition usedPosition(
+      @Nullable Object datum, SequenceDescriptor sequence, SequencePosition saved) {
+    BigInteger value =
+        switch (datum) {
+          case Long number -> BigInteger.valueOf(number);
+          case Numeric number when number.isFinite() -> number.value().toBigInteger();
+          case null, default -> null;
+        };
+    if (value == null || value.bitLength() >= Long.SIZE) {
+      return null;
+    }
+    BigInteger excess =
+        value
+            .subtract(BigInteger.valueOf(saved.value()))
+            .remainder(BigInteger.valueOf(sequence.increment()));
+    SequencePosition exact = new SequencePosition(value.longValue(), true);
+    if (further(sequence, saved, exact).equals(saved)) {
+      return saved;
+    }
+    SequencePosition used = new SequencePosition(value.subtract(excess).longValue(), true);
+    return used.room(sequence) > 0 ? used : null;
+  }
+}

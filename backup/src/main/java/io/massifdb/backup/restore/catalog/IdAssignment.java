@@ -1,0 +1,173 @@
+package io.massifdb.backup.restore.catalog;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.RowType;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Decides which objects of a backup get new ids, and which are stood for by the objects of the same
+ * names in this cluster: roles, and for tables their database, schemas, types and routines. A
+ * cluster's restore keeps the ids of the first databases, since sessions are connected to them.
+ */
+public final class IdAssignment {
+  private final Selection selection;
+  private final CatalogSnapshot source;
+  private final CatalogSnapshot target;
+  private final NavigableMap<Long, Long> existing = new TreeMap<>();
+  private final SortedSet<Long> renumbered = new TreeSet<>();
+
+  private IdAssignment(Selection selection, CatalogSnapshot target) {
+    this.selection = selection;
+    this.source = selection.source();
+    this.target = target;
+  }
+
+  /**
+   * The new ids are provisional: {@link IdMap#first} is the lowest that will do. It lies above
+   * every id of the backup, so that an id which names nothing in a restored row keeps naming
+   * nothing, and above the ids of the restored indexes, which come from the same counter.
+   *
+   * @param highestId that the backup's cluster had given out, if that is known
+   * @param sameCluster whether this cluster made the backup, so that roles still have their ids
+   * @throws SqlException 3D000 if the database for a table does not exist
+   */
+  public static IdMap of(
+      Selection selection, CatalogSnapshot target, long highestId, boolean sameCluster) {
+    IdAssignment assignment = new IdAssignment(selection, target);
+    if (!selection.request().isOfCluster()) {
+      assignment.bindRoles(sameCluster);
+    }
+    assignment.collect();
+    assignment.bindByName();
+    SortedSet<Long> renumbered = assignment.renumbered;
+    long highest = Math.max(highestId, SystemSchemas.FIRST_USER_OID);
+    highest = Math.max(highest, renumbered.isEmpty() ? 0 : renumbered.getLast());
+    for (TableDescriptor table : selection.storedTables()) {
+      highest = Math.max(highest, table.nextIndexId());
+    }
+    // So that no provisional id is taken for that of an existing object.
+    for (DescriptorChange change : target.changesSince(CatalogSnapshot.empty())) {
+      highest = Math.max(highest, change.id());
+    }
+    return new IdMap(List.copyOf(renumbered), highest + 1, assignment.existing);
+  }
+
+  private void collect() {
+    boolean withRoles = selection.request().isOfCluster();
+    if (!withRoles) {
+      for (String owner : StandInRoles.needed(selection, existing::containsKey, target)) {
+        source.role(owner).filter(it -> !it.isBootstrap()).ifPresent(it -> renumbered.add(it.id()));
+      }
+    }
+    Renumbering collector =
+        new Renumbering(
+            id -> {
+              boolean derived = id != RowType.tableOf((int) id);
+              if (id >= SystemSchemas.FIRST_USER_OID
+                  && !derived
+                  && (withRoles || source.role(id).isEmpty())) {
+                renumbered.add(id);
+              }
+              return id;
+            },
+            _ -> null);
+    for (Descriptor descriptor : selection.descriptors()) {
+      var _ = collector.of(descriptor);
+      if (!(descriptor instanceof RoleDescriptor)) {
+        renumbered.add(descriptor.id());
+      }
+    }
+  }
+
+  /**
+   * A namesake must not lend a superuser's rights to restored code, or be another of the backup's
+   * roles under a new name.
+   */
+  private void bindRoles(boolean sameCluster) {
+    for (RoleDescriptor role : source.allRoles()) {
+      target
+          .role(role.id())
+          .filter(_ -> sameCluster)
+          .or(() ->
+              target
+                  .role(role.name())
+                  .filter(it -> role.superuser() || !it.superuser())
+                  .filter(it -> !sameCluster || source.role(it.id()).isEmpty()))
+          .ifPresent(it -> existing.put(role.id(), it.id()));
+    }
+  }
+
+  private void bindByName() {
+    RestoreRequest request = selection.request();
+
+    for (DatabaseDescriptor database : selection.chosen().databases()) {
+      if (request.isOfTables()) {
+        String name = Objects.requireNonNullElse(request.database(), database.name());
+        bind(database, target.database(name).orElseThrow(() -> noDatabase(name)));
+      } else if (request.isOfCluster()) {
+        target.database(database.name()).ifPresent(it -> bind(database, it));
+      }
+    }
+  }
+
+  private void bind(DatabaseDescriptor database, DatabaseDescriptor present) {
+    existing.put(database.id(), present.id());
+    for (SchemaDescriptor schema : source.schemas(database.id())) {
+      SchemaDescriptor there = target.schema(present.id(), schema.name()).orElse(null);
+      if (there != null && !CatalogNames.isTemporary(schema.name())) {
+        existing.put(schema.id(), there.id());
+        for (Relation relation : source.relationsIn(schema.id())) {
+          target
+              .relation(present.id(), schema.name(), relation.name())
+              .ifPresent(it -> bind(relation, it));
+        }
+        for (RoutineDescriptor routine : source.routinesIn(schema.id())) {
+          target.routines(present.id(), schema.name(), routine.name()).stream()
+              .filter(it -> it.signature().equals(routine.signature()))
+              .findFirst()
+              .ifPresent(it -> existing.put(routine.id(), it.id()));
+        }
+      }
+    }
+  }
+
+  /** Relations that are not restored count only for the values of {@code regclass} columns. */
+  private void bind(Relation relation, Relation present) {
+    // A dropped column may keep a type that is not chosen, and its place in rows has that width.
+    boolean unused = !renumbered.contains(relation.id());
+    if (relation instanceof TypeDescriptor type && present instanceof TypeDescriptor there) {
+      if (unused || selection.chosen().relation(type.id()).isPresent()) {
+        existing.put(type.id(), there.id());
+        existing.put((long) type.arrayOid(), (long) there.arrayOid());
+      }
+    } else if (unused) {
+      existing.put(relation.id(), present.id());
+    }
+  }
+
+  private static SqlException noDatabase(String name) {
+    return new SqlException(
+        SqlState.INVALID_CATALOG_NAME,
+        "database \"" + name + "\" does not exist",
+        null,
+        "Create it, or name another one WITH into_db.");
+  }
+}

@@ -1,0 +1,216 @@
+package io.massifdb.backup.restore.catalog;
+
+import io.massifdb.backup.restore.catalog.RestoreRequest.Skipped;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deals with the references from chosen relations to others: refuses them, or takes them away if an
+ * option says so. What needs a temporary object is taken away in any case, as at the end of that
+ * object's session.
+ */
+final class MissingObjects {
+  private final CatalogSnapshot source;
+  private final RestoreRequest request;
+  private final SortedMap<Long, Relation> chosen;
+  private final List<String> remarks;
+
+  /** Views that were left out because of a temporary object. */
+  private final Set<Long> gone = new TreeSet<>();
+
+  MissingObjects(
+      CatalogSnapshot source,
+      RestoreRequest request,
+      SortedMap<Long, Relation> chosen,
+      List<String> remarks) {
+    this.source = source;
+    this.request = request;
+    this.chosen = chosen;
+    this.remarks = remarks;
+  }
+
+  void settle() {
+    // Leaving a view out may leave another without its source.
+    for (int before = -1; before != chosen.size(); ) {
+      before = chosen.size();
+      List.copyOf(chosen.values()).forEach(this::settleView);
+    }
+    for (Relation relation : List.copyOf(chosen.values())) {
+      chosen.put(
+          relation.id(),
+          switch (relation) {
+            case TableDescriptor table ->
+                settleDefinitions(settleForeignKeys(settleParent(settleRowTypes(table))));
+            case SequenceDescriptor sequence -> settleOwner(sequence);
+            case TypeDescriptor _, RoutineDescriptor _ -> settleDefinitions(relation);
+          });
+    }
+  }
+
+  private void settleView(Relation relation) {
+    if (relation instanceof TableDescriptor view && view.viewSql() != null) {
+      long missing = firstMissing(Definition.queryOf(view));
+      if (missing != 0) {
+        leaveOut(describe(view), missing, Skipped.VIEWS);
+        chosen.remove(view.id());
+        if (isGone(missing)) {
+          gone.add(view.id());
+        }
+      }
+    }
+  }
+
+  private TableDescriptor settleRowTypes(TableDescriptor table) {
+    for (long id : table.rowTypeTables()) {
+      if (!chosen.containsKey(id)) {
+        remarks.add(
+            "columns of "
+                + describe(table)
+                + " are now of type record: "
+                + describe(id)
+                + ", whose row type they had, is not restored");
+      }
+    }
+    return table.withoutRowTypesOf(id -> !chosen.containsKey(id));
+  }
+
+  /// A pending detach is completed, since the restored tables have no users to wait for.
+  private TableDescriptor settleParent(TableDescriptor saved) {
+    TableDescriptor table =
+        saved.partitioning().leaving() == null
+            ? saved
+            : saved.withPartitioning(saved.partitioning().withLeaving(null));
+    if (table.partitioning().isDetachPending()) {
+      return table.withPartitioning(table.partitioning().withParent(0));
+    }
+    if (!table.isPartition() || chosen.containsKey(table.partitioning().parentId())) {
+      return table;
+    }
+    remarks.add(describe(table) + " is no partition any more: its parent is not restored");
+    return table.withPartitioning(table.partitioning().withParent(0));
+  }
+
+  private TableDescriptor settleForeignKeys(TableDescriptor table) {
+    List<ForeignKey> kept = new ArrayList<>();
+    for (ForeignKey key : table.foreignKeys()) {
+      if (chosen.containsKey(key.referencedTableId())) {
+        kept.add(key);
+      } else {
+        String what = "foreign key \"" + key.name() + "\" of " + describe(table);
+        leaveOut(what, key.referencedTableId(), Skipped.FOREIGN_KEYS);
+      }
+    }
+    return table.withForeignKeys(kept);
+  }
+
+  private Relation settleDefinitions(Relation relation) {
+    Relation result = relation;
+    // Backwards, since checks are known by their places.
+    for (Definition definition : Definition.of(relation).reversed()) {
+      long missing = firstMissing(definition);
+      if (missing != 0) {
+        result = without(definition, result, missing);
+      }
+    }
+    return result;
+  }
+
+  private Relation without(Definition definition, Relation owner, long missing) {
+    int number = definition.number();
+    if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.DEFAULT) {
+      boolean sequence = source.relation(missing).orElse(null) instanceof SequenceDescriptor;
+      leaveOut(
+          "the default of column \"" + table.column(number).name() + "\" of " + describe(table),
+          missing,
+          sequence ? Skipped.SEQUENCES : null);
+      return table.withColumn(number, it -> it.withDefault(null));
+    }
+    if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.CHECK) {
+      List<CheckConstraint> checks = new ArrayList<>(table.checks());
+      String name = checks.remove(number).name();
+      leaveOut("constraint \"" + name + "\" of " + describe(table), missing, null);
+      return table.withChecks(checks);
+    }
+    if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.TRIGGER) {
+      Trigger trigger = definition.trigger();
+      leaveOut("trigger \"" + trigger.name() + "\" of " + describe(table), missing, null);
+      return table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid()));
+    }
+    // Without one of its policies a table could show more than it did.
+    if (!isGone(missing) || definition.isOfPolicy()) {
+      throw refusal(describe(owner), missing, null);
+    }
+    // Stored values depend on it, and the rows matter more than the definition.
+    remarks.add(describe(owner) + " refers to a temporary object, which is not restored");
+    return owner;
+  }
+
+  private SequenceDescriptor settleOwner(SequenceDescriptor sequence) {
+    if (sequence.ownerTableId() == 0 || chosen.containsKey(sequence.ownerTableId())) {
+      return sequence;
+    }
+    String what = "OWNED BY of " + describe(sequence);
+    leaveOut(what, sequence.ownerTableId(), Skipped.SEQUENCE_OWNERS);
+    return sequence.ownedBy(0, 0);
+  }
+
+  /** 0 if all that it refers to is chosen. */
+  private long firstMissing(Definition definition) {
+    return definition.references().stream()
+        .mapToLong(StoredText.Reference::objectId)
+        .filter(id -> !chosen.containsKey(id))
+        .findFirst()
+        .orElse(0);
+  }
+
+  private boolean isGone(long id) {
+    return gone.contains(id)
+        || source
+            .relation(id)
+            .filter(it -> !Selection.isTemporary(it.schemaId(), source))
+            .isEmpty();
+  }
+
+  private void leaveOut(String what, long missing, @Nullable Skipped option) {
+    if (isGone(missing)) {
+      remarks.add(what + " is left out: it needs a temporary object");
+    } else if (option != null && request.skipped().contains(option)) {
+      remarks.add(what + " is left out: it needs " + describe(missing));
+    } else {
+      throw refusal(what, missing, option);
+    }
+  }
+
+  private SqlException refusal(String what, long missing, @Nullable Skipped option) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT,
+        what + " needs " + describe(missing) + ", which is not restored",
+        null,
+        option == null ? "Restore both." : "Restore both, or use WITH " + option.option() + ".");
+  }
+
+  private String describe(long id) {
+    return describe(source.relation(id).orElseThrow());
+  }
+
+  private String describe(Relation relation) {
+    return Selection.describe(relation, source);
+  }
+}

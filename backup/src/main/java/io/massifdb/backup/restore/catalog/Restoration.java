@@ -1,0 +1,215 @@
+package io.massifdb.backup.restore.catalog;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.codec.DescriptorCodec;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RoutineOptions;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.EnumType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A catalog with the restored objects added. RESTORE computes it twice: at its start, to refuse
+ * early, and in the transaction that publishes it, because other DDL goes on meanwhile.
+ *
+ * @param remarks what differs from the backup, for the user
+ */
+public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
+
+  /**
+   * Looks names up in {@code target}, so that a draft which records its reads conflicts with DDL
+   * that takes them or drops what the restored objects rely on.
+   *
+   * @throws SqlException if a name is in use, or an object that stands for one of the backup is
+   *     gone or differs
+   */
+  public static Restoration of(Selection selection, IdMap ids, CatalogSnapshot target) {
+    Renumbering renumbering =
+        new Renumbering(
+            ids::id,
+            oid ->
+                ids.exists(oid)
+                        && target.relation(ids.id(oid)).orElse(null) instanceof TypeDescriptor type
+                    ? type.type()
+                    : null);
+    List<String> remarks = new ArrayList<>(selection.remarks());
+    if (selection.request().isOfCluster()) {
+      return new Restoration(ClusterRestoration.of(selection, ids, renumbering, target), remarks);
+    }
+    KnownRoles roles = new KnownRoles(selection, ids, target);
+    CatalogSnapshot catalog = roles.addStandIns();
+    for (Descriptor old : selection.descriptors()) {
+      if (ids.exists(old.id())) {
+        Descriptor wanted = renumbering.of(roles.withinParts(old));
+        requireUsable(old, wanted, selection, target);
+        if (old instanceof Relation relation) {
+          roles.requireTrustedOwner(relation, target.relation(wanted.id()).orElseThrow());
+        }
+        if (wanted instanceof SchemaDescriptor schema) {
+          catalog = RestoredCollations.added(schema, catalog);
+        } else if (wanted instanceof DatabaseDescriptor database) {
+          catalog = RestoredInstallations.added(database, catalog);
+        }
+      } else if (!ids.isRenumbered(old.id())) {
+        throw new SqlException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "the restore was begun by another release, which chose other objects",
+            null,
+            "Run it again.");
+      } else {
+        Descriptor added = adapted(renumbering.of(roles.within(old)), selection.request());
+        if (added instanceof SchemaDescriptor schema) {
+          added = schema.withCollations(RestoredCollations.lacking(schema, catalog));
+        }
+        requireFree(added, catalog);
+        catalog = catalog.with(new DescriptorChange(null, added.withVersion(1)));
+      }
+    }
+    remarks.addAll(roles.remarks());
+    return new Restoration(catalog, remarks);
+  }
+
+  private static Descriptor adapted(Descriptor descriptor, RestoreRequest request) {
+    if (request.isOfTables() && descriptor instanceof TableDescriptor table) {
+      // Publications belong to the database. The caller decides which list the table again.
+      TableReplication old = table.properties().replication();
+      return table.withProperties(
+          table
+              .properties()
+              .withReplication(new TableReplication(old.identity(), old.indexName(), List.of())));
+    }
+    String name = request.database();
+    return name != null && descriptor instanceof DatabaseDescriptor database
+        ? database.withName(name)
+        : descriptor;
+  }
+
+  private static void requireUsable(
+      Descriptor old, Descriptor wanted, Selection selection, CatalogSnapshot target) {
+    switch (wanted) {
+      case DatabaseDescriptor _ -> {
+        if (target.database(wanted.id()).isEmpty()) {
+          String name = Objects.requireNonNullElse(selection.request().database(), old.name());
+          throw gone(SqlState.INVALID_CATALOG_NAME, "database", name);
+        }
+      }
+      case SchemaDescriptor _ -> {
+        if (target.schema(wanted.id()).isEmpty()) {
+          throw gone(SqlState.INVALID_SCHEMA_NAME, "schema", old.name());
+        }
+      }
+      case TypeDescriptor type -> requireSame(type, target);
+      case RoutineDescriptor routine -> requireSame(routine, target);
+      default -> throw new AssertionError("nothing stands for " + old.name());
+    }
+  }
+
+  /** Rows hold the places of an enum's labels, so the type may have more labels but no others. */
+  private static void requireSame(TypeDescriptor wanted, CatalogSnapshot target) {
+    String schema = target.schema(wanted.schemaId()).map(SchemaDescriptor::name).orElse("");
+    if (!(target.relation(wanted.databaseId(), schema, wanted.name()).orElse(null)
+            instanceof TypeDescriptor present)
+        || present.id() != wanted.id()) {
+      throw gone(SqlState.UNDEFINED_OBJECT, "type", wanted.name());
+    }
+    boolean same =
+        (wanted.type().user() instanceof EnumType labels
+                && present.type().user() instanceof EnumType there)
+            ? there.labels().containsAll(labels.labels())
+            : Arrays.equals(
+                DescriptorCodec.encode(present),
+                DescriptorCodec.encode(
+                    present.withType(wanted.type()).withVersion(present.version())));
+    if (!same) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "type \"" + schema + "." + wanted.name() + "\" already exists with another definition",
+          null,
+          "Restore into another database WITH into_db.");
+    }
+  }
+
+  /** Restored indexes and generated columns hold what an immutable function has computed. */
+  private static void requireSame(RoutineDescriptor wanted, CatalogSnapshot target) {
+    RoutineDescriptor present =
+        target
+            .routine(wanted.id())
+            .orElseThrow(() -> gone(SqlState.UNDEFINED_FUNCTION, "function", wanted.name()));
+    boolean immutable = wanted.options().volatility() == RoutineOptions.Volatility.IMMUTABLE;
+    if (present.kind() != wanted.kind()
+        || present.returnsSet() != wanted.returnsSet()
+        || present.result().catalogOid() != wanted.result().catalogOid()
+        || !CatalogRoutines.areSame(present.inputTypes(), wanted.inputTypes())
+        || (immutable && !present.body().source().equals(wanted.body().source()))) {
+      throw new SqlException(
+          SqlState.DUPLICATE_FUNCTION,
+          "function " + wanted.signature() + " already exists with another definition",
+          null,
+          "Restore into another database WITH into_db.");
+    }
+  }
+
+  private static SqlException gone(SqlState state, String kind, String name) {
+    return new SqlException(state, kind + " \"" + name + "\" was dropped during the restore");
+  }
+
+  private static void requireFree(Descriptor added, CatalogSnapshot catalog) {
+    if (added instanceof DatabaseDescriptor && catalog.database(added.name()).isPresent()) {
+      throw new SqlException(
+          SqlState.DUPLICATE_DATABASE,
+          "database \"" + added.name() + "\" already exists",
+          null,
+          "Drop or rename it, or restore WITH new_db_name.");
+    }
+    if (added instanceof SchemaDescriptor schema
+        && catalog.schema(schema.databaseId(), schema.name()).isPresent()) {
+      throw new SqlException(
+          SqlState.DUPLICATE_SCHEMA, "schema \"" + schema.name() + "\" already exists");
+    }
+    if (added instanceof RoutineDescriptor routine) {
+      if (Each.any(
+          catalog.routinesIn(routine.schemaId()),
+          it ->
+              it.name().equals(routine.name())
+                  && CatalogRoutines.areSame(it.inputTypes(), routine.inputTypes()))) {
+        throw new SqlException(
+            SqlState.DUPLICATE_FUNCTION, "function " + routine.signature() + " already exists");
+      }
+    } else if (added instanceof Relation relation) {
+      requireFree(relation, relation.name(), catalog);
+    }
+    if (added instanceof TableDescriptor table) {
+      for (IndexDescriptor index : table.allIndexes()) {
+        if (!table.hasImplicitKey() || index.id() != table.primary().id()) {
+          requireFree(table, index.name(), catalog);
+        }
+      }
+    }
+  }
+
+  private static void requireFree(Relation relation, String name, CatalogSnapshot catalog) {
+    if (catalog.holderOfName(relation.schemaId(), name).isPresent()) {
+      String schema = catalog.schema(relation.schemaId()).orElseThrow().name();
+      throw new SqlException(
+          SqlState.DUPLICATE_TABLE,
+          "relation \"" + schema + "." + name + "\" already exists",
+          null,
+          "Drop or rename it, or restore into another database WITH into_db.");
+    }
+  }
+}

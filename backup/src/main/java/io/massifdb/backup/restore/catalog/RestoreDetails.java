@@ -1,0 +1,45 @@
+package io.massifdb.backup.restore.catalog;
+
+import io.massifdb.backup.manifest.BackupChain;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.expression.collect.Each;
+import java.util.List;
+
+/**
+ * What a RESTORE job stores. A node that runs it derives the descriptors and the pieces from this
+ * and the backup's manifests, which never change.
+ *
+ * @param backup the one of the chain that covers the moment
+ * @param pieceBytes fixed at the start, because checkpoints name pieces by their numbers
+ * @param storageIds the new ids under which rows are ingested, for the clean-up
+ * @param sequenceIds the new ids of sequences, likewise
+ */
+public record RestoreDetails(
+    RestoreSource source,
+    String chain,
+    String backup,
+    RestoreRequest request,
+    IdMap ids,
+    long pieceBytes,
+    List<Long> storageIds,
+    List<Long> sequenceIds) {
+
+  /**
+   * @param chain up to the backup that covers the moment
+   */
+  public static RestoreDetails of(
+      RestoreSource source, BackupChain chain, Selection selection, IdMap ids, long pieceBytes) {
+    return new RestoreDetails(
+        source,
+        chain.name(),
+        chain.last().name(),
+        selection.request(),
+        ids,
+        pieceBytes,
+        Each.map(selection.owners(), it -> ids.storageId(it.id())),
+        selection.chosen().relations().stream()
+            .filter(SequenceDescriptor.class::isInstance)
+            .map(it -> ids.id(it.id()))
+            .toList());
+  }
+}

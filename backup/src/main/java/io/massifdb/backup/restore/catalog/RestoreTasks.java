@@ -1,0 +1,71 @@
+package io.massifdb.backup.restore.catalog;
+
+import io.massifdb.backup.archive.DataFile;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * The tasks of a restore. Both lists have one for each {@link Piece}.
+ *
+ * @param checks read every file once
+ */
+public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
+
+  public static RestoreTasks of(
+      long jobId, RestoreDetails details, Selection selection, List<DataFile> files) {
+    List<Descriptor> owners = selection.owners();
+    NavigableMap<Key, Descriptor> byPrefix = new TreeMap<>();
+    owners.forEach(it -> byPrefix.put(new Key(KeyCodec.tablePrefix(it.id())), it));
+    NavigableMap<Key, EntryRewriter> byEnd = new TreeMap<>();
+    EntryRewriter.of(owners, details.ids()).forEach(it -> byEnd.put(it.span().end(), it));
+    List<Piece> pieces =
+        Piece.cut(files, Each.map(byEnd.values(), EntryRewriter::span), details.pieceBytes());
+
+    List<RestoreTask> checks = new ArrayList<>();
+    List<RestoreTask> loads = new ArrayList<>();
+    Key reached = Key.MIN;
+    for (Piece piece : pieces) {
+      Key start = piece.span().start();
+      Key from = Objects.requireNonNullElse(byPrefix.floorKey(start), start);
+      Map.Entry<Key, EntryRewriter> first = byEnd.higherEntry(start);
+      long bytes = piece.files().stream().mapToLong(DataFile::plainBytes).sum();
+      // Small tables are not worth a range.
+      boolean apart = bytes >= details.pieceBytes() / 4;
+      RestoreTask.Load load =
+          new RestoreTask.Load(
+              piece.span(),
+              List.copyOf(byPrefix.subMap(from, piece.span().end()).values()),
+              details.ids(),
+              first != null && apart
+                  ? border(first.getValue(), start, reached, details.ids())
+                  : null);
+      reached = Collections.max(Each.map(piece.files(), DataFile::last));
+      checks.add(new RestoreTask(jobId, details.source(), piece.ownFiles(), null));
+      loads.add(new RestoreTask(jobId, details.source(), piece.files(), load));
+    }
+    return new RestoreTasks(checks, loads);
+  }
+
+  /**
+   * @param reached the last key of the pieces before
+   */
+  private static Key border(EntryRewriter index, Key start, Key reached, IdMap ids) {
+    long owner = KeyCodec.tableId(index.span().start().bytes());
+    boolean beginsTable = reached.compareTo(new Key(KeyCodec.tablePrefix(owner))) < 0;
+    return beginsTable ? new Key(KeyCodec.tablePrefix(ids.storageId(owner))) : index.border(start);
+  }
+
+  /** All files that the restore reads. */
+  public List<DataFile> files() {
+    return checks.stream().flatMap(it -> it.files().stream()).toList();
+  }
+}

@@ -1,0 +1,81 @@
+package io.massifdb.backup.restore.catalog;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DefinedCollation;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.name.CatalogCollations;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.systemcatalog.dependency.DependencyGraph;
+import io.massifdb.systemcatalog.dependency.Referenced;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The collations that restored tables bring into a database. */
+final class RestoredCollations {
+  private RestoredCollations() {}
+
+  /** The schema with only those of its collations that the relations use. */
+  static SchemaDescriptor usedBy(
+      Collection<Relation> relations, SchemaDescriptor schema, CatalogSnapshot source) {
+    CatalogCollations known = new CatalogCollations(source, schema.databaseId());
+    return schema.collations().isEmpty()
+        ? schema
+        : schema.withCollations(
+            Each.filter(
+                schema.collations(),
+                defined ->
+                    relations.stream()
+                        .anyMatch(it ->
+                            it.databaseId() == schema.databaseId()
+                                && !new DependencyGraph(source)
+                                    .dependents(
+                                        it, new Referenced.OfCollation(defined.name())::equals)
+                                    .isEmpty()
+                                && known
+                                    .defined(defined.name(), it.schemaId())
+                                    .orElseThrow()
+                                    .defined()
+                                    .equals(defined))));
+  }
+
+  /**
+   * Those of a restored schema's collations that the schema which stands for it lacks.
+   *
+   * @throws SqlException 42710 if the database has one with other rules
+   */
+  static List<DefinedCollation> lacking(SchemaDescriptor restored, CatalogSnapshot target) {
+    CatalogCollations known = new CatalogCollations(target, restored.databaseId());
+    List<DefinedCollation> lacking = new ArrayList<>();
+    for (DefinedCollation wanted : restored.collations()) {
+      CatalogCollations.Found present = known.defined(wanted.name(), restored.id()).orElse(null);
+      if (present != null && !present.defined().collation().equals(wanted.collation())) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            "collation \"" + wanted.name() + "\" already exists with another definition",
+            null,
+            "Restore into another database WITH into_db.");
+      }
+      if (present == null || present.schema().id() != restored.id()) {
+        lacking.add(wanted);
+      }
+    }
+    return lacking;
+  }
+
+  /** With what the database lacks added to the schema that stands for the restored one. */
+  static CatalogSnapshot added(SchemaDescriptor restored, CatalogSnapshot target) {
+    List<DefinedCollation> lacking = lacking(restored, target);
+    if (lacking.isEmpty()) {
+      return target;
+    }
+    SchemaDescriptor present = target.schema(restored.id()).orElseThrow();
+    return target.with(
+        present.withCollations(
+            Stream.concat(present.collations().stream(), lacking.stream()).toList()));
+  }
+}

@@ -1,0 +1,116 @@
+package io.massifdb.backup.restore.catalog;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Installations;
+import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.systemcatalog.dependency.DependencyGraph;
+import io.massifdb.systemcatalog.dependency.Referenced;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The extensions and the objects of text search that restored tables bring into a database. */
+final class RestoredInstallations {
+  private RestoredInstallations() {}
+
+  /** The database with only those that its relations among the given ones need. */
+  static DatabaseDescriptor usedBy(
+      Collection<Relation> all, DatabaseDescriptor database, CatalogSnapshot source) {
+    List<Relation> relations = all.stream().filter(it -> it.databaseId() == database.id()).toList();
+    Installations installed = database.installations();
+    Set<Referenced> needed = new DependencyGraph(source).referencedBy(relations);
+    Predicate<SearchObject> isNeeded =
+        object ->
+            needed.contains(new Referenced.OfSearchObject(object.oid()))
+                || Each.any(relations, it -> mayName(it, object));
+    // Configurations come first, since they bring their dictionaries.
+    for (SearchObject object :
+        installed.searchObjects().stream()
+            .sorted(Comparator.comparing(SearchObject::kind))
+            .toList()) {
+      if (isNeeded.test(object)) {
+        needed.addAll(DependencyGraph.referencedBy(object, installed));
+      }
+    }
+    List<SearchObject> objects = Each.filter(installed.searchObjects(), isNeeded);
+    List<InstalledExtension> extensions =
+        Each.filter(
+            installed.extensions(),
+            each -> needed.stream().anyMatch(it -> it.extension() == each.extension()));
+    return database.withInstallations(new Installations(extensions, objects));
+  }
+
+  /** The rows of a column of type {@code regconfig} may name any configuration. */
+  private static boolean mayName(Relation relation, SearchObject object) {
+    return relation instanceof TableDescriptor table
+        && Each.any(table.visibleColumns(), it -> holds(it.type(), object.kind().reference()));
+  }
+
+  private static boolean holds(SqlType type, TypeKind kind) {
+    return type.kind() == kind || Each.any(TypeParts.of(type), it -> holds(it, kind));
+  }
+
+  /** The ids of the schemas in which a database has them. */
+  static List<Long> schemas(DatabaseDescriptor database) {
+    Installations all = database.installations();
+    return Stream.concat(
+            all.extensions().stream().map(InstalledExtension::schemaId),
+            all.searchObjects().stream().map(SearchObject::schemaId))
+        .toList();
+  }
+
+  /**
+   * With what it lacks added to the database that stands for the restored one.
+   *
+   * @throws SqlException 42710 if another object has the name or the oid of one of text search
+   */
+  static CatalogSnapshot added(DatabaseDescriptor restored, CatalogSnapshot target) {
+    DatabaseDescriptor database = target.database(restored.id()).orElseThrow();
+    Installations all = database.installations();
+    for (InstalledExtension wanted : restored.installations().extensions()) {
+      if (all.find(wanted.extension()) == null) {
+        all = all.with(wanted);
+      }
+    }
+    for (SearchObject wanted : restored.installations().searchObjects()) {
+      SearchObject present = all.find(wanted.oid());
+      if (present == null ? isNameTaken(wanted, all) : !standsFor(present, wanted)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT,
+            wanted.description() + " cannot be restored: another object has its name or its oid",
+            null,
+            "Restore into another database WITH into_db.");
+      }
+      all = present == null ? all.with(wanted) : all;
+    }
+    return all.equals(database.installations())
+        ? target
+        : target.with(database.withInstallations(all));
+  }
+
+  private static boolean isNameTaken(SearchObject wanted, Installations all) {
+    return Each.any(
+        all.searchObjects(), it -> isNamesake(it, wanted) && it.schemaId() == wanted.schemaId());
+  }
+
+  /** It may have been renamed or changed since the backup. */
+  private static boolean standsFor(SearchObject present, SearchObject wanted) {
+    return isNamesake(present, wanted) || present.equals(wanted.with(present.header()));
+  }
+
+  private static boolean isNamesake(SearchObject one, SearchObject other) {
+    return one.kind() == other.kind() && one.name().equals(other.name());
+  }
+}

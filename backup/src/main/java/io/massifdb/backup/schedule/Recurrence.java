@@ -1,0 +1,79 @@
+package io.massifdb.backup.schedule;
+
+import com.cronutils.model.CronType;
+import com.cronutils.model.definition.CronDefinitionBuilder;
+import com.cronutils.model.time.ExecutionTime;
+import com.cronutils.parser.CronParser;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.settings.SettingText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
+
+/** The moments that a cron expression names, in UTC. */
+interface Recurrence {
+  /** The first one after this, in milliseconds since 1970. */
+  long after(long millis);
+
+  /** Takes the five fields of Unix's cron, a word such as {@code @daily}, or {@code @every 90m}. */
+  static Recurrence parse(String text) {
+    String lower = text.strip().toLowerCase(Locale.ROOT);
+    try {
+      Recurrence parsed =
+          lower.startsWith("@every ") ? every(lower.substring("@every ".length())) : cron(lower);
+      var _ = parsed.after(0);
+      return parsed;
+    } catch (RuntimeException e) {
+      // The text is not quoted: it may be a URI in the wrong place.
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "invalid cron expression" + (e instanceof SqlException ? ": " + e.getMessage() : ""),
+          null,
+          "Write minute, hour, day, month and weekday, as '30 2 * * 1-5', or '@hourly',"
+              + " '@daily', '@weekly', '@monthly', '@yearly' or '@every 90m'.");
+    }
+  }
+
+  /** Counted from 1970, so that a run that is late does not delay the later ones. */
+  private static Recurrence every(String text) {
+    Duration period = SettingText.readDuration(text);
+    if (period.toSeconds() < 1) {
+      throw invalid("the period is less than a second");
+    }
+    long step = period.toMillis();
+    return millis -> (millis / step + 1) * step;
+  }
+
+  private static Recurrence cron(String text) {
+    String fields =
+        Map.of(
+                "@hourly", "0 * * * *",
+                "@daily", "0 0 * * *",
+                "@midnight", "0 0 * * *",
+                "@weekly", "0 0 * * 0",
+                "@monthly", "0 0 1 * *",
+                "@yearly", "0 0 1 1 *",
+                "@annually", "0 0 1 1 *")
+            .getOrDefault(text, text);
+    if (!fields.matches("[0-9a-z*,/ \t-]{9,400}") || fields.split("\\s+").length != 5) {
+      throw invalid("it does not have five fields");
+    }
+    CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+    ExecutionTime times = ExecutionTime.forCron(parser.parse(fields).validate());
+    return millis ->
+        times
+            .nextExecution(
+                Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC))
+            .orElseThrow(() -> invalid("it names no day that exists"))
+            .toInstant()
+            .toEpochMilli();
+  }
+
+  private static SqlException invalid(String why) {
+    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, why);
+  }
+}

@@ -1,0 +1,98 @@
+package io.massifdb.backup.schedule;
+
+import io.massifdb.backup.archive.DataFiles;
+import io.massifdb.backup.manifest.BackupCollection;
+import io.massifdb.backup.manifest.BackupNames;
+import io.massifdb.backup.manifest.Manifest;
+import io.massifdb.backup.schedule.ScheduleStore.Folders;
+import io.massifdb.kvapi.archive.ArchiveException;
+import io.massifdb.kvapi.archive.Destination;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes what a schedule has made and no longer needs. A chain goes only when a newer one of the
+ * same schedule began before the retention period and is seen to be in place, so the newest chain
+ * never goes. The schedule forgets a folder last, so a deletion that breaks off is finished later.
+ */
+final class Retention {
+  private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
+
+  private final Schedule schedule;
+  private final ScheduleStore store;
+  private final Destination destination;
+  private final BackupCollection collection;
+
+  Retention(Schedule schedule, ScheduleStore store, Destination destination) {
+    this.schedule = schedule;
+    this.store = store;
+    this.destination = destination;
+    this.collection = new BackupCollection(destination);
+  }
+
+  void apply(long nowMillis) {
+    store.folders(schedule.id(), Folders.LEFTOVERS).forEach(this::sweep);
+    Duration period = schedule.timing().retention();
+    if (period != null) {
+      deleteChainsBefore(nowMillis - period.toMillis());
+    }
+  }
+
+  private void sweep(String folder) {
+    String chain = folder.substring(0, folder.indexOf('/'));
+    String backup = folder.substring(chain.length() + 1);
+    boolean full = backup.equals(chain);
+    // A job can fail after it has published its backup, which others may then have continued.
+    if (!collection.backups(chain).contains(backup)) {
+      destination.deleteFolder(full ? chain : folder);
+    } else if (full && schedule.timing().retention() != null) {
+      var _ =
+          store.update(
+              schedule.id(),
+              (transaction, state) -> {
+                Folders.CHAINS.add(transaction, schedule.id(), chain);
+                return state;
+              });
+    }
+    store.forget(schedule.id(), Folders.LEFTOVERS, folder);
+  }
+
+  private void deleteChainsBefore(long horizon) {
+    List<String> old =
+        store.folders(schedule.id(), Folders.CHAINS).stream()
+            .filter(chain -> BackupNames.end(chain).millis() <= horizon)
+            .toList();
+    int kept = old.size() - 1;
+    while (kept > 0 && !isInPlace(old.get(kept))) {
+      kept--;
+    }
+    for (String chain : old.subList(0, Math.max(kept, 0))) {
+      // Somebody may have added a backup to it by hand.
+      if (collection.backups(chain).stream()
+          .allMatch(backup -> BackupNames.end(backup).millis() <= horizon)) {
+        collection.deleteChain(chain);
+        store.forget(schedule.id(), Folders.CHAINS, chain);
+        LOG.info("deleted old backups: schedule={}, chain={}", schedule.id(), chain);
+      }
+    }
+  }
+
+  /** Whether the chain's full backup has its manifest, and its data files at their sizes. */
+  private boolean isInPlace(String chain) {
+    try {
+      var _ = collection.resolve(chain);
+      Manifest full =
+          collection.manifest(chain, chain, collection.seal(chain, schedule.task().passphrase()));
+      DataFiles.requireAll(destination, full.folder(), full.files());
+      return true;
+    } catch (ArchiveException e) {
+      if (e.kind() != ArchiveException.Kind.MISSING && e.kind() != ArchiveException.Kind.DAMAGED) {
+        throw e;
+      }
+      LOG.warn("a backup is damaged, so older ones stay: schedule={}", schedule.id(), e);
+      return false;
+    }
+  }
+}

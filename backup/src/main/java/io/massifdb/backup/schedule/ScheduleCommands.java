@@ -1,0 +1,149 @@
+package io.massifdb.backup.schedule;
+
+import io.massifdb.backup.export.BackupRequest;
+import io.massifdb.backup.export.BackupServices;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.sqlengine.statement.job.JobArguments;
+import io.massifdb.sqlengine.statement.job.JobRows;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/** Runs one statement about schedules, once it is authorized. */
+public final class ScheduleCommands {
+  private static final int NAME_LENGTH_MAX = 63;
+
+  private final BackupServices services;
+  private final JobArguments arguments;
+
+  private final JobRows rows;
+
+  private final ScheduleStore store;
+
+  public ScheduleCommands(BackupServices services, JobArguments arguments, JobRows rows) {
+
+    this.services = services;
+    this.arguments = arguments;
+
+    this.rows = rows;
+
+    this.store = new ScheduleStore(services.transactions(), services.clock());
+  }
+
+  public static List<Column> columns(Statement.ScheduleStatement statement) {
+    return statement instanceof Statement.ControlSchedule ? List.of() : ScheduleRows.COLUMNS;
+  }
+
+  /**
+   * @param resolve says what a BACKUP statement means in this session
+   */
+  public void run(
+      Statement.ScheduleStatement statement, Function<Statement.Backup, BackupRequest> resolve) {
+    switch (statement) {
+      case Statement.CreateSchedule create -> create(create, resolve);
+      case Statement.ShowSchedules _ -> store.all().forEach(it -> ScheduleRows.write(it, rows));
+      case Statement.ControlSchedule control -> control(control);
+    }
+  }
+
+  private void create(
+      Statement.CreateSchedule create, Function<Statement.Backup, BackupRequest> resolve) {
+    String name = checkName(arguments.text(create.name()));
+    arguments.requireKnown(create.backup().options(), "encryption_passphrase", "revision_history");
+    if (create.backup().targets().names().stream().anyMatch(SqlIdentifier::isStar)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a schedule cannot name tables by *, since it would miss those that are created later",
+          null,
+          "Use BACKUP DATABASE.");
+    }
+    long now = services.transactions().now().millis();
+    ScheduleTiming times = ScheduleTiming.of(create, arguments, arguments.evaluation(), now);
+    if (find(name).isPresent()) {
+      exists(name, create);
+      return;
+    }
+    BackupRequest request = resolve.apply(create.backup());
+    if ("".equals(request.passphrase())) {
+      throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "the passphrase must not be empty");
+    }
+    long id = services.catalog().newId();
+    new DestinationCheck(services).require(request.uri(), id, times.timing().retention() != null);
+    Schedule schedule =
+        new Schedule(
+            id,
+            name,
+            request.owner(),
+            now,
+            request.description(),
+            new Schedule.Task(
+                ScheduleTargets.stored(request.scope(), services),
+                request.uri(),
+                request.passphrase(),
+                request.revisions()),
+            times.timing(),
+            ScheduleState.firstRunAt(times.firstRunMillis()));
+    if (store.create(schedule)) {
+      ScheduleRows.write(schedule, rows);
+    } else {
+      exists(name, create);
+    }
+  }
+
+  /** Digits alone name a schedule by its id. */
+  private static String checkName(String name) {
+    if (name.matches("[0-9]*") || name.length() > NAME_LENGTH_MAX) {
+      throw new SqlException(
+          SqlState.INVALID_NAME,
+          "the name of a schedule has 1 to " + NAME_LENGTH_MAX + " characters, and is no number");
+    }
+    return name;
+  }
+
+  private void exists(String name, Statement.CreateSchedule create) {
+    skipOrFail(
+        create.ifNotExists(),
+        SqlState.DUPLICATE_OBJECT,
+        "schedule \"" + name + "\" already exists");
+  }
+
+  private void control(Statement.ControlSchedule control) {
+    String which = arguments.text(control.schedule());
+    if (find(which).filter(schedule -> apply(control.action(), schedule.id())).isEmpty()) {
+      skipOrFail(
+          control.ifExists(),
+          SqlState.UNDEFINED_OBJECT,
+          "schedule \"" + which + "\" does not exist");
+    }
+  }
+
+  /** Returns whether the schedule was still there. */
+  private boolean apply(Statement.ControlSchedule.Verb action, long id) {
+    return switch (action) {
+      case PAUSE -> store.update(id, (_, state) -> state.withPaused(true)).isPresent();
+      case RESUME -> store.update(id, (_, state) -> state.withPaused(false)).isPresent();
+      case DROP -> {
+        store.drop(id);
+        new ScheduleHolds(services).release(id);
+        yield true;
+      }
+    };
+  }
+
+  private Optional<Schedule> find(String nameOrId) {
+    return store.all().stream()
+        .filter(it -> it.name().equals(nameOrId) || Long.toString(it.id()).equals(nameOrId))
+        .findFirst();
+  }
+
+  private void skipOrFail(boolean skip, SqlState state, String message) {
+    if (!skip) {
+      throw new SqlException(state, message);
+    }
+    rows.notice(message + ", skipping");
+  }
+}

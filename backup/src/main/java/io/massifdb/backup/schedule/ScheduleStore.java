@@ -1,0 +1,155 @@
+package io.massifdb.backup.schedule;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.massifdb.cluster.job.JobTransactions;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * The stored schedules, in the catalog's area: {@code 48} + id: the record. The {@link Folders}
+ * that a schedule may delete follow under its id. Thread-safe.
+ */
+public final class ScheduleStore {
+  private static final Key RECORDS = Key.of(0x03, 0x48);
+  private static final int FOLDERS_AT_ONCE = 10_000;
+  private static final byte[] PRESENT = {1};
+
+  private final JobTransactions transactions;
+
+  /** Folders of its destination that a schedule has made. It deletes no others. */
+  public enum Folders {
+    /** Complete chains, of a schedule with retention. */
+    CHAINS(0x49),
+    /** Backups whose job did not succeed. */
+    LEFTOVERS(0x4A);
+
+    private final int tag;
+
+    Folders(int tag) {
+      this.tag = tag;
+    }
+
+    private Key prefix(long schedule) {
+      return Keys.append(Key.of(0x03, tag), CatalogKeys.longBytes(schedule));
+    }
+
+    private Key key(long schedule, String folder) {
+      return Keys.append(prefix(schedule), (folder + '\0').getBytes(US_ASCII));
+    }
+
+    /** Within {@link ScheduleStore#update} only, so that no entry outlives its schedule. */
+    public void add(Transaction transaction, long schedule, String folder) {
+      transaction.put(key(schedule, folder), PRESENT, null);
+    }
+  }
+
+  public ScheduleStore(TransactionCoordinator transactions, Clock clock) {
+    this.transactions = new JobTransactions(transactions, clock);
+  }
+
+  /** By id. */
+  public List<Schedule> all() {
+    return transactions.read(ScheduleStore::all);
+  }
+
+  private static List<Schedule> all(Transaction transaction) {
+    return JobTransactions.scan(transaction, ScanSpec.all(KeySpan.prefix(RECORDS))).stream()
+        .map(pair -> ScheduleCodec.decode(Objects.requireNonNull(pair.value())))
+        .toList();
+  }
+
+  /// The schedules of a role, as a transaction of the caller sees them.
+  public static List<Schedule> ownedBy(String role, Transaction transaction) {
+    transaction.beginStatement();
+    return all(transaction).stream().filter(it -> it.owner().equals(role)).toList();
+  }
+
+  /// Gives the schedules of one role to another, in a transaction of the caller.
+  public static void reassign(String from, String to, Transaction transaction) {
+    for (Schedule schedule : ownedBy(from, transaction)) {
+      transaction.put(
+          key(schedule.id()),
+          ScheduleCodec.encode(schedule.withOwner(to)),
+          transaction.readTimestamp());
+    }
+  }
+
+  /** Returns false if another schedule has the name. */
+  public boolean create(Schedule schedule) {
+    return transactions.write(transaction -> {
+      for (Schedule other : all(transaction)) {
+        if (other.name().equals(schedule.name())) {
+          return other.id() == schedule.id();
+        }
+      }
+      transaction.put(key(schedule.id()), ScheduleCodec.encode(schedule), null);
+      return true;
+    });
+  }
+
+  /**
+   * Changes the state together with whatever else the function writes. The function gets the newest
+   * state under a lock, and may run several times, also after its change has committed.
+   *
+   * @return the schedule afterwards; empty if it was dropped
+   */
+  public Optional<Schedule> update(
+      long id, BiFunction<Transaction, ScheduleState, ScheduleState> change) {
+    return transactions.write(transaction -> {
+      NewestValue stored = transaction.getNewest(key(id), LockStrength.EXCLUSIVE);
+      if (stored.value() == null) {
+        return Optional.empty();
+      }
+      Schedule before = ScheduleCodec.decode(stored.value());
+      Schedule after = before.with(change.apply(transaction, before.state()));
+      transaction.put(key(id), ScheduleCodec.encode(after), stored.readAt());
+      return Optional.of(after);
+    });
+  }
+
+  /** Does nothing if it is gone already. */
+  public void drop(long id) {
+    transactions.change(transaction -> {
+      NewestValue stored = transaction.getNewest(key(id), LockStrength.EXCLUSIVE);
+      transaction.delete(key(id), stored.readAt());
+      for (Folders kind : Folders.values()) {
+        ScanSpec entries = ScanSpec.all(KeySpan.prefix(kind.prefix(id)));
+        JobTransactions.scan(transaction, entries)
+            .forEach(entry -> transaction.delete(entry.key(), null));
+      }
+    });
+  }
+
+  /** Oldest first; only the first ones if there are very many. */
+  public List<String> folders(long id, Folders kind) {
+    Key prefix = kind.prefix(id);
+    ScanSpec entries = ScanSpec.all(KeySpan.prefix(prefix)).withLimit(FOLDERS_AT_ONCE);
+    return transactions.read(reader -> JobTransactions.scan(reader, entries)).stream()
+        .map(KeyValue::key)
+        .map(key ->
+            new String(key.bytes(), prefix.length(), key.length() - prefix.length() - 1, US_ASCII))
+        .toList();
+  }
+
+  public void forget(long id, Folders kind, String folder) {
+    transactions.change(transaction -> transaction.delete(kind.key(id, folder), null));
+  }
+
+  private static Key key(long id) {
+    return Keys.append(RECORDS, CatalogKeys.longBytes(id));
+  }
+}

@@ -1,0 +1,51 @@
+package io.massifdb.backup.schedule;
+
+import io.massifdb.backup.export.BackupServices;
+import io.massifdb.backup.manifest.BackupScope;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The objects that a schedule stores, and those that each of its runs asks for.
+final class ScheduleTargets {
+  private ScheduleTargets() {}
+
+  /// A node of format 6 backs up only the stored ids, so it needs the partitions among them.
+  static BackupScope stored(BackupScope named, BackupServices services) {
+    return services.settings().isActive(FormatFeature.SCHEDULES_FOLLOW_PARTITIONS)
+        ? named
+        : named.withPartitions(services.catalog().latest().relations());
+  }
+
+  /// @throws SqlException 42704 if an object that the user named is gone. Backups without it would
+  ///   succeed, and retention would delete those that have its data.
+  static BackupScope current(Schedule schedule, CatalogSnapshot catalog) {
+    BackupScope stored = schedule.task().scope();
+    List<Long> left =
+        Each.filter(
+            stored.ids(),
+            id -> catalog.database(id).isPresent() || catalog.relation(id).isPresent());
+    if (left.size() < stored.ids().size() && !hasNamedTables(schedule, left, catalog)) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          "a database or table of the schedule was dropped: create the schedule again");
+    }
+    return new BackupScope(stored.kind(), left);
+  }
+
+  /// A schedule of format 6 stores partitions like named tables, and only its statement tells them
+  /// apart. Each name of the statement needs a table of its own among those that are left.
+  private static boolean hasNamedTables(
+      Schedule schedule, List<Long> left, CatalogSnapshot catalog) {
+    List<String> names = new ArrayList<>();
+    left.forEach(id -> catalog.relation(id).ifPresent(it -> names.add(it.name())));
+    return SqlParser.parseOne(schedule.command()).statement() instanceof Statement.Backup backup
+        && Each.all(backup.targets().names(), name -> names.remove(name.names.getLast()));
+  }
+}

@@ -1,0 +1,6 @@
+/// Schedules of backups: their records ([Schedule]), their statements ([ScheduleCommands]), the
+/// loop that runs them ([Schedules]), and retention.
+@NullMarked
+package io.massifdb.backup.schedule;
+
+import org.jspecify.annotations.NullMarked;

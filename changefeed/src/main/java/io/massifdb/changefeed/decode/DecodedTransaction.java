@@ -1,0 +1,63 @@
+package io.massifdb.changefeed.decode;
+
+import io.massifdb.changefeed.pgoutput.Messages;
+import io.massifdb.changefeed.slot.Lsn;
+import io.massifdb.kvapi.Timestamp;
+import java.util.List;
+import java.util.Map;
+
+/** The messages of one transaction, and their positions. */
+public final class DecodedTransaction implements AutoCloseable {
+  private final Timestamp commit;
+  private final List<MessageList> lists;
+
+  /** Takes the plugin's messages. */
+  public interface Sink {
+    /**
+     * @param describes whether it is a Type or Relation message, which has no position of its own
+     */
+    void accept(long lsn, byte[] message, boolean describes);
+  }
+
+  DecodedTransaction(Timestamp commit, List<MessageList> lists) {
+    this.commit = commit;
+    this.lists = lists;
+  }
+
+  public Timestamp commit() {
+    return commit;
+  }
+
+  /** The messages between Begin and Commit that have positions. */
+  long size() {
+    return lists.stream().mapToLong(MessageList::size).sum();
+  }
+
+  /**
+   * @param described by table, the shape that the client was last told; kept up to date here
+   */
+  void send(Map<Long, TableShape> described, Sink sink) {
+    long[] lsn = {Lsn.firstRow(commit, size())};
+    sink.accept(lsn[0], Messages.begin(commit), false);
+    for (MessageList list : lists) {
+      list.forEach((shapes, message) -> {
+        shapes.forEach(shape -> describe(shape, lsn[0], described, sink));
+        sink.accept(lsn[0], message, false);
+        lsn[0] += 2;
+      });
+    }
+    sink.accept(Lsn.of(commit), Messages.commit(commit), false);
+  }
+
+  private static void describe(
+      TableShape shape, long lsn, Map<Long, TableShape> described, Sink sink) {
+    if (!shape.equals(described.put(shape.descriptor().id(), shape))) {
+      shape.description().forEach(message -> sink.accept(lsn, message, true));
+    }
+  }
+
+  @Override
+  public void close() {
+    lists.forEach(MessageList::close);
+  }
+}

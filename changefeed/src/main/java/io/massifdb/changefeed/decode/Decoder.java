@@ -1,0 +1,196 @@
+package io.massifdb.changefeed.decode;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.changefeed.feed.ChangeFeed;
+import io.massifdb.changefeed.feed.FeedEvent;
+import io.massifdb.changefeed.feed.FeedScope;
+import io.massifdb.changefeed.pgoutput.Messages;
+import io.massifdb.changefeed.pgoutput.OutputOptions;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.txnlayer.TransactionUnavailableException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the published transactions of one database in commit order. It decodes each with the
+ * catalog of its own commit. Every replay from any position gives the same messages at the same
+ * positions, which clients rely on to resume within a transaction. Confined to one thread.
+ */
+public final class Decoder implements AutoCloseable {
+  private final StreamServices services;
+  private final long databaseId;
+  private final OutputOptions options;
+  private final Listener listener;
+  private final ChangeFeed feed;
+  private final Map<Long, TableShape> described = new TreeMap<>();
+
+  /** What is published once the transaction that is being read has committed. */
+  private PublishedSchema published;
+
+  private @Nullable Timestamp aheadAt;
+  private PublishedSchema ahead;
+  private @Nullable TransactionDecoder open;
+  private Timestamp position;
+
+  /** The decoder's user. */
+  public interface Listener {
+    /** Called often during long work; throws to give up. */
+    void tend();
+
+    void warn(String message);
+  }
+
+  /** Begins with the first transaction that commits after {@code start}. */
+  public Decoder(
+      StreamServices services,
+      long databaseId,
+      OutputOptions options,
+      Messages messages,
+      Timestamp start,
+      Listener listener) {
+    this.services = services;
+    this.databaseId = databaseId;
+    this.options = options;
+    this.listener = listener;
+    this.position = start;
+    this.ahead =
+        PublishedSchema.empty(
+            new PublishedSchema.Source(
+                databaseId, options.publications(), services.planner(), messages));
+    this.published = ahead;
+    this.published = schemaAt(start);
+    for (String name : options.publications()) {
+      if (!exists(name, published.catalog()) && !exists(name, services.catalog().latest())) {
+        throw PublishedTable.undefined(name);
+      }
+    }
+    this.feed = services.feeds().open(new Scope(), start);
+  }
+
+  /** Every transaction up to here was returned, or has nothing to publish. */
+  public Timestamp position() {
+    return position;
+  }
+
+  /** Reads up to this timestamp without the feed's usual delay. */
+  public void hurryTo(Timestamp timestamp) {
+    feed.hurryTo(timestamp);
+  }
+
+  /**
+   * The next transaction, which the caller closes. Null when the wait has ended or only {@link
+   * #position} has moved.
+   */
+  public @Nullable DecodedTransaction next(Duration wait) {
+    while (true) {
+      switch (nextEvent(wait)) {
+        case null -> {
+          return null;
+        }
+        case FeedEvent.Resolved resolved -> {
+          position = Timestamp.max(position, resolved.upTo());
+          return null;
+        }
+        case FeedEvent.Begin begin -> begin(begin);
+        case FeedEvent.Row row -> requireNonNull(open).add(row.change());
+        case FeedEvent.Commit _ -> {
+          return commit(requireNonNull(open).finish());
+        }
+      }
+      listener.tend();
+    }
+  }
+
+  /** Hands over a transaction's messages, with a description before each table that needs one. */
+  public void send(DecodedTransaction transaction, DecodedTransaction.Sink sink) {
+    transaction.send(described, sink);
+  }
+
+  @Override
+  public void close() {
+    if (open != null) {
+      open.close();
+    }
+    feed.close();
+  }
+
+  private @Nullable FeedEvent nextEvent(Duration wait) {
+    try {
+      return feed.next(wait);
+    } catch (TransactionUnavailableException _) {
+      return null; // the catalog's range is down; the feed asks the scope again
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
+    }
+  }
+
+  private void begin(FeedEvent.Begin begin) {
+    PublishedSchema before = published;
+    if (begin.triggered()) {
+      published = schemaAt(begin.commit());
+      for (String name : options.publications()) {
+        if (exists(name, before.catalog()) && !exists(name, published.catalog())) {
+          listener.warn("publication \"" + name + "\" was dropped or renamed, and sends no more");
+        }
+      }
+    }
+    open = new TransactionDecoder(begin, before, published, services, listener);
+  }
+
+  private @Nullable DecodedTransaction commit(DecodedTransaction transaction) {
+    open = null;
+    position = transaction.commit();
+    return transaction.size() == 0 ? null : transaction;
+  }
+
+  private boolean exists(String publication, CatalogSnapshot catalog) {
+    return PublishedTable.find(publication, databaseId, catalog).isPresent();
+  }
+
+  /** The feed and this class ask for the same timestamp in turn. */
+  private PublishedSchema schemaAt(Timestamp at) {
+    if (!at.equals(aheadAt)) {
+      ahead = published.under(services.history().catalogAt(at));
+      aheadAt = at;
+    }
+    return ahead;
+  }
+
+  private final class Scope implements FeedScope {
+    @Override
+    public KeySpan trigger() {
+      return History.CATALOG_VERSION;
+    }
+
+    @Override
+    public List<KeySpan> spansAfter(Timestamp at) {
+      return schemaAt(at).spans();
+    }
+
+    /** Rows that were loaded in bulk carry no commit timestamp, so the feed reads them whole. */
+    @Override
+    public List<KeySpan> filledAt(Timestamp commit) {
+      // The feed asks ahead of what it has delivered, so the field published may be older.
+      PublishedSchema earlier = schemaAt(new Timestamp(commit.value() - 1));
+      return schemaAt(commit).tables().values().stream()
+          .filter(shape ->
+              switch (earlier.moveTo(shape)) {
+                case CREATED, TRUNCATED -> true;
+                case NONE, REWRITTEN -> false;
+              })
+          .map(TableShape::span)
+          .toList();
+    }
+  }
+}

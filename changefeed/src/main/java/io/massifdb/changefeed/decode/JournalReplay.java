@@ -1,0 +1,146 @@
+package io.massifdb.changefeed.decode;
+
+import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.execution.journal.JournalEntry;
+import io.massifdb.execution.journal.JournalReader;
+import io.massifdb.execution.journal.RowChange;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.JournalKeys;
+import io.massifdb.kvapi.Key;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Turns the journal of one transaction into messages, in the same order.
+final class JournalReplay implements AutoCloseable {
+  private final ShapesWithin shapes;
+  private final MessageList out;
+  private final Supplier<NetChanges> unordered;
+  private final Runnable tend;
+  private final JournalReader reader = new JournalReader();
+  private final Set<Long> covered = new HashSet<>();
+
+  /// For each truncated table, whether that came before all its other changes.
+  private final Map<Long, Boolean> truncatedFirst = new HashMap<>();
+
+  /// What the current step has gathered.
+  private final List<TableShape> truncated = new ArrayList<>();
+
+  private @Nullable NetChanges rewritten;
+  private int step;
+
+  JournalReplay(
+      ShapesWithin shapes, MessageList out, Supplier<NetChanges> unordered, Runnable tend) {
+    this.shapes = shapes;
+    this.out = out;
+    this.unordered = unordered;
+    this.tend = tend;
+  }
+
+  /// Whether the journal has all of the transaction's changes to the table.
+  boolean covers(long tableId) {
+    return covered.contains(tableId);
+  }
+
+  /// Whether the recorded changes, applied to an empty table, give the table's rows even without
+  /// the truncations among them.
+  boolean startsEmpty(long tableId, boolean created) {
+    return truncatedFirst.getOrDefault(tableId, created);
+  }
+
+  /// Takes the stored parts in the order of their positions.
+  void add(Key key, byte[] value) {
+    JournalEntry entry = reader.add(value);
+    if (entry == null) {
+      return;
+    }
+    if (JournalKeys.step(key) != step) {
+      endStep();
+      step = JournalKeys.step(key);
+    }
+    long tableId = KeyCodec.tableId(key.bytes());
+    if (entry.kind() == JournalEntry.Kind.TRUNCATE) {
+      truncatedFirst.put(tableId, !covers(tableId));
+    }
+    if (entry.kind() != JournalEntry.Kind.RESTORE) {
+      covered.add(tableId);
+    }
+    TableShape shape = shapes.of(tableId, entry.descriptors());
+    if (shape == null) {
+      return;
+    }
+    switch (entry.kind()) {
+      case ROWS -> entry.changes().forEach(change -> add(shape, change));
+      case TRUNCATE, RESTORE -> {
+        if (shape.publishes(Publication.Action.TRUNCATE) && !shape.isSentAsAncestor()) {
+          truncated.add(shape);
+        }
+      }
+      case RELOAD -> {
+        if (shape.publishes(Publication.Action.UPDATE)) {
+          out.truncate(List.of(shape));
+        }
+      }
+      case REWRITE -> addRewritten(shapes.of(tableId, entry.earlierDescriptors()), shape, entry);
+    }
+  }
+
+  /// As in PostgreSQL, a row that leaves the filter is deleted, and one that enters is inserted.
+  private void add(TableShape shape, RowChange change) {
+    Publication.Action action = change.action();
+    @Nullable Object[] was = shape.ifPublished(action, shape.decode(change.before()));
+    @Nullable Object[] is = shape.ifPublished(action, shape.decode(change.after()));
+    if (was != null && is != null) {
+      out.update(shape, was, shape, is);
+    } else if (was != null) {
+      out.delete(shape, was);
+    } else if (is != null) {
+      out.insert(shape, is);
+    }
+  }
+
+  private void addRewritten(@Nullable TableShape older, TableShape shape, JournalEntry entry) {
+    if (older == null) {
+      return;
+    }
+    if (rewritten == null) {
+      rewritten = unordered.get();
+    }
+    for (RowChange change : entry.changes()) {
+      rewritten.add(
+          Publication.Action.UPDATE,
+          older,
+          older.decode(change.before()),
+          shape,
+          shape.decode(change.after()));
+    }
+  }
+
+  /// Call it after the last part too.
+  void endStep() {
+    out.truncate(truncated);
+    truncated.clear();
+    if (rewritten != null) {
+      for (MessageList list : List.of(rewritten.deletes, rewritten.updates, rewritten.inserts)) {
+        list.forEach((tables, message) -> {
+          tend.run();
+          out.add(tables, message);
+        });
+      }
+      close();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (rewritten != null) {
+      rewritten.close();
+      rewritten = null;
+    }
+  }
+}

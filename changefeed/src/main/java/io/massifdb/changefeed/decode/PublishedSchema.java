@@ -1,0 +1,113 @@
+package io.massifdb.changefeed.decode;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.changefeed.pgoutput.Messages;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.kvapi.JournalKeys;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a stream's publications publish under one version of the catalog.
+ *
+ * @param tables by id; a partitioned table is among them if rows are sent under its name
+ */
+record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableShape> tables) {
+  /** What stays the same for all of a stream. */
+  record Source(
+      long databaseId, List<String> publications, StatementPlanner planner, Messages messages) {}
+
+  static PublishedSchema empty(Source source) {
+    return new PublishedSchema(source, CatalogSnapshot.empty(), Map.of());
+  }
+
+  /** The same under a later catalog. */
+  PublishedSchema under(CatalogSnapshot later) {
+    Map<Long, TableShape> shapes = new TreeMap<>();
+    for (TableDescriptor table : later.tables(source.databaseId())) {
+      TableShape shape = shape(table, later);
+      if (shape != null) {
+        shapes.put(table.id(), shape);
+      }
+    }
+    return new PublishedSchema(source, later, shapes);
+  }
+
+  /** Null if the table is not published there. One that has not changed keeps its shape object. */
+  @Nullable TableShape shape(TableDescriptor table, CatalogSnapshot other) {
+    List<PublishedTable> sources =
+        PublishedTable.of(table, other).stream()
+            .filter(it -> source.publications().contains(it.publication().name()))
+            .filter(it -> it.publication().viaRoot() || !table.isPartitioned())
+            .sorted(
+                Comparator.comparingInt(it -> PartitionTree.ancestors(other, it.sentAs()).size()))
+            .toList();
+    if (sources.isEmpty()
+        || (table.isPartitioned() && sources.getFirst().sentAs().id() != table.id())) {
+      return null;
+    }
+    TableShape known = tables.get(table.id());
+    String schema = other.schema(sources.getFirst().sentAs().schemaId()).orElseThrow().name();
+    return known != null && known.isMadeOf(sources, schema)
+        ? known
+        : new TableShape(sources, other, source.planner(), source.messages());
+  }
+
+  /** The rows and the journals. */
+  List<KeySpan> spans() {
+    List<KeySpan> spans = new ArrayList<>();
+    tables.forEach((id, shape) -> {
+      if (!shape.descriptor().isPartitioned()) {
+        spans.add(shape.span());
+      }
+      spans.add(JournalKeys.span(KeyCodec.tablePrefix(id)));
+    });
+    return spans;
+  }
+
+  /** What a commit did to the place of a table's rows. */
+  enum Move {
+    NONE,
+    CREATED,
+    TRUNCATED,
+    REWRITTEN
+  }
+
+  /**
+   * Both TRUNCATE and a rewrite give a table a new primary index. Only a rewrite changes its
+   * columns or its key. A transaction that does both counts as a rewrite, which gives the same
+   * rows.
+   */
+  Move moveTo(TableShape after) {
+    TableDescriptor table = after.descriptor();
+    TableDescriptor old = catalog.table(table.id()).orElse(null);
+    if (table.isPartitioned()) {
+      return Move.NONE;
+    }
+    if (old == null) {
+      return Move.CREATED;
+    }
+    if (old.primary().id() == table.primary().id() || !tables.containsKey(table.id())) {
+      return Move.NONE;
+    }
+    return columnIds(old).equals(columnIds(table))
+            && old.primary().columns().equals(table.primary().columns())
+            && old.columns().stream().allMatch(it -> it.type().equals(table.column(it.id()).type()))
+        ? Move.TRUNCATED
+        : Move.REWRITTEN;
+  }
+
+  private static List<Integer> columnIds(TableDescriptor table) {
+    return table.columns().stream().map(ColumnDescriptor::id).toList();
+  }
+}

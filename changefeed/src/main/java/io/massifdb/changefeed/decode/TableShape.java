@@ -1,0 +1,211 @@
+package io.massifdb.changefeed.decode;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Publication;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.catalog.publication.ReplicaIdentity;
+import io.massifdb.changefeed.pgoutput.Messages;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.eval.Evaluator;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.transaction.journal.RowVersions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One version of a table as a stream's publications publish it: how its rows are read, and which
+ * actions, rows and columns are sent. A row here is a table row of {@link TableLayout}.
+ */
+final class TableShape {
+  private final List<PublishedTable> sources;
+  private final TableDescriptor descriptor;
+  private final TableLayout layout;
+  private final Messages.Table table;
+  private final List<byte[]> description;
+  private final int[] ordinals;
+
+  /** For each published action the filters of which one must hold; none if all rows are sent. */
+  private final Map<Publication.Action, List<CompiledExpression>> filters = new TreeMap<>();
+
+  /**
+   * @param sources the table in each publication that has it; at least one
+   */
+  TableShape(
+      List<PublishedTable> sources,
+      CatalogSnapshot catalog,
+      StatementPlanner planner,
+      Messages messages) {
+    this.sources = sources;
+    this.descriptor = sources.getFirst().table();
+    TableDescriptor sentAs = sources.getFirst().sentAs();
+    String schema = catalog.schema(sentAs.schemaId()).orElseThrow().name();
+    List<ColumnDescriptor> columns = sources.getFirst().columns();
+    if (sources.stream()
+        .anyMatch(it -> it.sentAs().id() == sentAs.id() && !it.columns().equals(columns))) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot use different column lists for table \"%s.%s\" in different publications"
+              .formatted(schema, descriptor.name()));
+    }
+    this.layout = TableLayout.of(descriptor, schema);
+    this.table = new Messages.Table(sentAs, schema, columns, ReplicaIdentity.columnIds(descriptor));
+    this.description = new ArrayList<>(messages.describe(table, catalog));
+    if (sentAs.id() != descriptor.id()) {
+      // As in PostgreSQL, a partition is described too, though no row is sent under its name.
+      description.addAll(
+          messages.describe(
+              new Messages.Table(
+                  descriptor,
+                  catalog.schema(descriptor.schemaId()).orElseThrow().name(),
+                  descriptor.columns().stream().filter(columns::contains).toList(),
+                  table.keyIds()),
+              catalog));
+    }
+    this.ordinals = columns.stream().mapToInt(it -> descriptor.ordinal(it.id())).toArray();
+    for (Publication.Action action : Publication.Action.values()) {
+      List<PublishedTable> sending =
+          sources.stream().filter(it -> it.publication().actions().contains(action)).toList();
+      if (!sending.isEmpty()) {
+        filters.put(action, compile(sending, catalog, planner));
+      }
+    }
+  }
+
+  private List<CompiledExpression> compile(
+      List<PublishedTable> sending, CatalogSnapshot catalog, StatementPlanner planner) {
+    List<CompiledExpression> compiled = new ArrayList<>();
+    for (PublishedTable source : sending) {
+      String filter = source.filterSql();
+      if (filter == null) {
+        return List.of();
+      }
+      compiled.add(Evaluator.compile(planner.rowFilter(filter, descriptor, catalog)));
+    }
+    return compiled;
+  }
+
+  boolean isMadeOf(List<PublishedTable> others, String schema) {
+    return sources.equals(others) && table.schema().equals(schema);
+  }
+
+  TableDescriptor descriptor() {
+    return descriptor;
+  }
+
+  TableLayout layout() {
+    return layout;
+  }
+
+  Messages.Table table() {
+    return table;
+  }
+
+  /** The messages that must precede the first row of this shape. */
+  List<byte[]> description() {
+    return description;
+  }
+
+  /** Whether it is a partition whose rows are sent under the name of an ancestor. */
+  boolean isSentAsAncestor() {
+    return table.descriptor().id() != descriptor.id();
+  }
+
+  KeySpan span() {
+    return layout.primary().span();
+  }
+
+  @Nullable Object @Nullable [] decode(@Nullable KeyValue stored) {
+    return stored == null ? null : RowVersions.decode(layout, stored);
+  }
+
+  /** The stored columns that the entries of an index depend on. */
+  List<ColumnDescriptor> inputsOf(IndexLayout index) {
+    IndexDescriptor defined = descriptor.findIndex(index.indexId()).orElseThrow();
+    List<Integer> ids = new ArrayList<>(defined.columnIds());
+    if (defined.conditionColumnId() != 0) {
+      ids.add(defined.conditionColumnId());
+    }
+    List<ColumnDescriptor> inputs = new ArrayList<>();
+    for (int id : ids) {
+      ColumnDescriptor column = descriptor.column(id);
+      String expression = column.defaultSql();
+      if (column.hidden() && expression != null) {
+        StoredText.ownColumns(expression).forEach(it -> inputs.add(descriptor.column(it)));
+      } else {
+        inputs.add(column);
+      }
+    }
+    return inputs;
+  }
+
+  /** The values of the published columns. */
+  @Nullable Object[] published(@Nullable Object[] row) {
+    @Nullable Object[] values = new @Nullable Object[ordinals.length];
+    for (int i = 0; i < ordinals.length; i++) {
+      values[i] = row[ordinals[i]];
+    }
+    return values;
+  }
+
+  boolean publishes(Publication.Action action) {
+    return filters.containsKey(action);
+  }
+
+  /** The row, or null unless it is sent for this action. */
+  @Nullable Object @Nullable [] ifPublished(
+      Publication.Action action, @Nullable Object @Nullable [] row) {
+    return row != null && publishes(action, row) ? row : null;
+  }
+
+  /** Filters run in UTC, so that every replay sends the same rows. */
+  private boolean publishes(Publication.Action action, @Nullable Object[] row) {
+    List<CompiledExpression> anyOf = filters.get(action);
+    if (anyOf == null || anyOf.isEmpty()) {
+      return anyOf != null;
+    }
+    List<ColumnDescriptor> columns = descriptor.publicColumns();
+    Vector[] vectors = Batch.vectors(columns.stream().map(ColumnDescriptor::type).toList(), 1);
+    for (int i = 0; i < vectors.length; i++) {
+      vectors[i].append(row[descriptor.ordinal(columns.get(i).id())]);
+    }
+    Batch batch = new Batch(1, vectors);
+    return anyOf.stream().anyMatch(it -> it.filter(batch, new int[1], EvaluationContext.NONE) == 1);
+  }
+
+  /** Whether a row of the other version is found by the same columns, of the same types. */
+  boolean hasIdentityOf(TableShape other) {
+    return table.keyIds().equals(other.table.keyIds())
+        && table.keyIds().stream()
+            .allMatch(
+                id -> descriptor.column(id).type().equals(other.descriptor.column(id).type()));
+  }
+
+  /** Whether the replica identity of a row differs from that of an older version's row. */
+  boolean keyDiffers(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
+    return table.keyIds().stream()
+        .anyMatch(id ->
+            !Objects.deepEquals(row[descriptor.ordinal(id)], old[older.descriptor.ordinal(id)]));
+  }
+
+  /** See {@link RowVersions#showSame}. */
+  boolean showsSame(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
+    return RowVersions.showSame(table.columns(), descriptor, row, older.descriptor, old);
+  }
+}

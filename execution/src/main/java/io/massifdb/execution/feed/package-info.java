@@ -1,8 +1,0 @@
-/**
- * The ordered feed of changes: whole transactions in the order of their commits, across ranges.
- * Start with {@link ChangeFeed}.
- */
-@NullMarked
-package io.massifdb.execution.feed;
-
-import org.jspecify.annotations.NullMarked;

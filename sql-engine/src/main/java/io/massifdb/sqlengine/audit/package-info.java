@@ -1,5 +1,0 @@
-/** The audit log: who logged in, was refused, or changed definitions, roles and privileges. */
-@NullMarked
-package io.massifdb.sqlengine.audit;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,148 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.ddl.Names;
+import io.massifdb.execution.operator.RowWrites;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.execution.write.row.DuplicateKeys;
+import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks deferrable unique and primary keys. Their indexes admit duplicates, so the values that
+ * rows were given are counted. That read is validated at the commit at every isolation level: of
+ * two transactions that write the same value unseen by each other, only one commits. A lock on each
+ * value makes the later one wait and see the other's row, so that it fails with 23505 rather than
+ * 40001.
+ */
+record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
+  /** Null when the key was dropped. */
+  @Nullable IndexDescriptor find(long oid) {
+    return catalog.tableOfForeignKey(oid).stream()
+        .flatMap(table -> table.indexes().stream())
+        .filter(index -> index.oid() == oid)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** Fails if two rows have one of the values. */
+  void check(KeyEvents keys) {
+    IndexDescriptor index = find(keys.keyOid());
+    if (index == null) {
+      return;
+    }
+    TableDescriptor table = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
+    if (!KeyMatch.fits(keys, table, index.columnIds())) {
+      return;
+    }
+    if (index.excludes()) {
+      statements.run(
+          RunAs.forKeyOf(table), evaluation -> checkExclusion(keys, table, index, evaluation));
+      return;
+    }
+
+    List<String> columns =
+        index.columnIds().stream().map(id -> Names.quoted(table.column(id).name())).toList();
+    KeyMatch match =
+        KeyMatch.ofOldKeys(
+            keys,
+            IntStream.range(0, columns.size())
+                .mapToObj(i -> new KeyMatch.Part(columns.get(i), i, UnaryOperator.identity()))
+                .toList());
+    List<String> own = columns.stream().map(column -> "child_row." + column).toList();
+    String query =
+        "SELECT %1$s FROM %2$s AS child_row"
+            .formatted(String.join(", ", own), Names.qualified(table, catalog));
+    String repeated =
+        " GROUP BY "
+            + String.join(", ", own)
+            + " HAVING pg_catalog.count(*) OPERATOR(pg_catalog.>) 1 LIMIT 1";
+    requireNone(query + match.clauses(", ") + repeated, match, table, index);
+    if (keys.hasNulls()) {
+      requireNone(
+          query + " WHERE " + String.join(" IS NULL OR ", own) + " IS NULL" + repeated,
+          match,
+          table,
+          index);
+    }
+  }
+
+  /** The keys are those of no entry. Many values go without, since each lock takes memory. */
+  void lock(KeyEvents keys) {
+    IndexDescriptor key = find(keys.keyOid());
+    if (key == null || key.excludes()) {
+      return;
+    }
+    TableDescriptor table = catalog.tableOfForeignKey(keys.keyOid()).orElseThrow();
+    IndexLayout index = layout(table).index(key.id());
+    List<@Nullable Object[]> values = keys.few();
+    if (values != null && !values.isEmpty() && KeyMatch.fits(keys, table, key.columnIds())) {
+      var _ =
+          statements
+              .guardedData()
+              .check(
+                  values.stream()
+                      .map(it -> index.keyOf(Arrays.asList(it)))
+                      .distinct()
+                      .sorted()
+                      .toList(),
+                  Locking.EXCLUSIVE);
+    }
+  }
+
+  private TableLayout layout(TableDescriptor table) {
+    return TableLayout.of(table, catalog.schema(table.schemaId()).orElseThrow().name());
+  }
+
+  private void checkExclusion(
+      KeyEvents keys, TableDescriptor table, IndexDescriptor index, EvaluationContext evaluation) {
+    TableLayout layout =
+        table.expressionsOf(index).isEmpty() ? layout(table) : statements.indexedLayout(table);
+    Exclusion exclusion =
+        new Exclusion(layout, layout.index(index.id()), statements.guardedData(), evaluation);
+    keys.spooled()
+        .forEach(batch -> {
+          RowWrites rows = new RowWrites(batch);
+          List<@Nullable Object[]> values = new ArrayList<>();
+          for (int i = 0; i < batch.size(); i++) {
+            values.add(rows.row(i));
+          }
+          // The caller has the whole check repeated.
+          statements.guardedData().guardRepeatably(() -> exclusion.checkHolders(values), 0, null);
+        });
+  }
+
+  private void requireNone(
+      String sql, KeyMatch match, TableDescriptor table, IndexDescriptor index) {
+    var _ =
+        statements.guard(
+            RunAs.forKeyOf(table),
+            sql,
+            match,
+            cursor -> {
+              Batch found = cursor.next();
+              if (found != null) {
+                TableLayout layout = layout(table);
+                throw DuplicateKeys.error(
+                    layout,
+                    layout.index(index.id()),
+                    new RowWrites(found).row(0),
+                    statements.evaluation());
+              }
+              return table;
+            });
+  }
+}

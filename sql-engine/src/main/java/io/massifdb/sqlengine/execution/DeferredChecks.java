@@ -1,0 +1,168 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.execution.trigger.StatementTriggers;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlengine.transaction.DeferredReferences;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongPredicate;
+
+/**
+ * When a transaction checks its deferrable constraints: SET CONSTRAINTS, and what is left at
+ * COMMIT.
+ */
+public final class DeferredChecks {
+  private final InternalExecutor statements;
+  private final SessionTransaction transaction;
+  private final SessionContext session;
+
+  public DeferredChecks(
+      InternalExecutor statements, SessionTransaction transaction, SessionContext session) {
+    this.statements = statements;
+    this.transaction = transaction;
+    this.session = session;
+  }
+
+  /** Checks all that the transaction has put off. */
+  public void run() {
+    run(_ -> true);
+  }
+
+  /** The triggers come first: they may add keys to be checked, and mend those that are there. */
+  private void run(LongPredicate isDue) {
+    DeferredReferences deferred = transaction.deferredReferences();
+    if (!deferred.triggers().isEmpty()) {
+      deferred.triggers().fire(it -> isDue.test(it.oid()), statements.triggers()::callDeferred);
+      if (!transaction.hasSavepoints()) {
+        deferred.triggers().releaseIfDone();
+      }
+    }
+    for (KeyEvents keys : deferred.keys().groups()) {
+      if (isDue.test(keys.keyOid())) {
+        check(keys);
+      }
+    }
+  }
+
+  private void check(KeyEvents keys) {
+    if (keys.kind() == KeyEvents.Kind.MISSING) {
+      transaction.catalog().tableOfForeignKey(keys.keyOid()).stream()
+          .flatMap(it -> it.foreignKeys().stream())
+          .filter(it -> it.oid() == keys.keyOid())
+          .forEach(it -> transaction.locks().lockReferenced(it.referencedTableId(), true));
+    }
+    ReferentialActions actions =
+        new ReferentialActions(
+            statements, transaction, new StatementTriggers(statements.triggers()));
+    new DeferredParents(transaction, transaction.catalog(), statements.evaluation())
+        .narrow(keys, actions::check);
+    // A rollback to a savepoint may take back the rows that made the check pass.
+    if (!transaction.hasSavepoints()) {
+      transaction.deferredReferences().keys().remove(keys);
+      keys.close();
+    }
+  }
+
+  /** SET CONSTRAINTS; no names mean all. */
+  public void set(List<List<String>> names, boolean toDeferred) {
+    DeferredReferences deferred = transaction.deferredReferences();
+    if (names.isEmpty()) {
+      deferred.setAll(toDeferred);
+      if (!toDeferred) {
+        run();
+      }
+      return;
+    }
+    Set<Long> oids = new TreeSet<>();
+    names.forEach(name -> oids.addAll(constraints(name, toDeferred)));
+    oids.forEach(oid -> deferred.set(oid, toDeferred));
+    if (!toDeferred) {
+      run(oids::contains);
+    }
+  }
+
+  /** A key of a partitioned table is checked as the keys of its partitions. */
+  private void addWithParts(
+      TableDescriptor table, IndexDescriptor key, Map<Long, ForeignKey.Timing> found) {
+    found.put(key.oid(), key.timing());
+    for (TableDescriptor child : PartitionTree.children(transaction.catalog(), table)) {
+      PartitionTree.part(child, key.oid()).ifPresent(part -> addWithParts(child, part, found));
+    }
+  }
+
+  /** A row trigger of a partitioned table fires as its clones. */
+  private void addWithClones(
+      TableDescriptor table, String trigger, Map<Long, ForeignKey.Timing> found) {
+    for (TableDescriptor each : PartitionTree.subtree(transaction.catalog(), table)) {
+      each.triggers().named(trigger).ifPresent(it -> found.put(it.oid(), it.timing()));
+    }
+  }
+
+  private void addNamed(TableDescriptor table, String name, Map<Long, ForeignKey.Timing> found) {
+    if (Each.any(table.checks(), it -> it.name().equals(name))) {
+      found.put(0L, ForeignKey.Timing.NOT_DEFERRABLE);
+    }
+    PartitionTree.foreignKeys(transaction.catalog(), table).stream()
+        .filter(it -> it.name().equals(name))
+        .forEach(it -> found.put(it.oid(), it.timing()));
+    table
+        .index(name)
+        .filter(IndexDescriptor::constraint)
+        .ifPresent(it -> addWithParts(table, it, found));
+    if (table.triggers().named(name).filter(it -> it.constraint() != null).isPresent()) {
+      addWithClones(table, name, found);
+    }
+  }
+
+  /**
+   * The oids of the constraints of the name in the first schema that has any: each of its tables
+   * may have one.
+   */
+  private Set<Long> constraints(List<String> parts, boolean toDeferred) {
+    CatalogSnapshot catalog = transaction.catalog();
+    SearchOrder order = session.searchPath().order();
+    order.requireUsage(parts, session.user().rights());
+    String name = parts.getLast();
+    Map<Long, ForeignKey.Timing> found = new TreeMap<>();
+    for (String schemaName : order.schemas(parts)) {
+      SchemaDescriptor schema = catalog.schema(session.databaseId(), schemaName).orElse(null);
+      if (schema == null && parts.size() > 1 && !SystemSchemas.isSystem(schemaName)) {
+        throw new SqlException(
+            SqlState.INVALID_SCHEMA_NAME, "schema \"" + schemaName + "\" does not exist");
+      }
+      if (schema != null && found.isEmpty()) {
+        for (Relation relation : catalog.relationsIn(schema.id())) {
+          if (relation instanceof TableDescriptor table) {
+            addNamed(table, name, found);
+          }
+        }
+      }
+    }
+    if (found.isEmpty()) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "constraint \"" + name + "\" does not exist");
+    }
+    if (toDeferred && !found.values().stream().allMatch(ForeignKey.Timing::isDeferrable)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE, "constraint \"" + name + "\" is not deferrable");
+    }
+    return found.keySet();
+  }
+}

@@ -1,0 +1,63 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.planner.dml.References;
+import io.massifdb.planner.plan.ReferenceCheck;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.IsolationLevel;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * At READ COMMITTED a deferred foreign key finds and locks its parents when it is checked. They are
+ * read by key, so the child table is searched only for references that have none.
+ */
+public record DeferredParents(
+    SessionTransaction transaction, CatalogSnapshot catalog, EvaluationContext evaluation) {
+  /** Whether keys of this foreign key still need their check. */
+  public boolean isPending(ForeignKey key) {
+    boolean[] pending = {false};
+    for (KeyEvents keys : transaction.deferredReferences().keys().groups()) {
+      if (keys.keyOid() == key.oid()) {
+        transaction.locks().lockReferenced(key.referencedTableId(), true);
+        narrow(keys, _ -> pending[0] = true);
+      }
+    }
+    return pending[0];
+  }
+
+  /** Passes on the keys that no locked parent settles, if there are any. */
+  void narrow(KeyEvents keys, Consumer<KeyEvents> unsettled) {
+    ReferenceCheck check =
+        keys.kind() == KeyEvents.Kind.MISSING
+                && transaction.open().isolation() == IsolationLevel.READ_COMMITTED
+            ? checkOf(keys)
+            : null;
+    if (check == null) {
+      unsettled.accept(keys);
+      return;
+    }
+    try (KeyEvents orphans =
+        keys.withoutParent(check, new TransactionAccess(transaction.open(), false), evaluation)) {
+      if (!orphans.isEmpty()) {
+        unsettled.accept(orphans);
+      }
+    }
+  }
+
+  private @Nullable ReferenceCheck checkOf(KeyEvents keys) {
+    return catalog
+        .tableOfForeignKey(keys.keyOid())
+        .flatMap(child ->
+            child.foreignKeys().stream()
+                .filter(
+                    it -> it.oid() == keys.keyOid() && KeyMatch.fits(keys, child, it.columnIds()))
+                .findFirst())
+        .flatMap(key -> References.ofValues(key, keys.types(), catalog))
+        .orElse(null);
+  }
+}

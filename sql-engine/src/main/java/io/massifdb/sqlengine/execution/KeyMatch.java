@@ -1,0 +1,163 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.KeyComparison;
+import io.massifdb.ddl.Names;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The SQL that matches the rows of {@code child_row} with the keys of some events. A few keys are
+ * parameters, so the plan is cached. Many are joined from their spool, so one statement serves any
+ * number and reads a table without an index once.
+ */
+public final class KeyMatch {
+  /**
+   * A column of {@code child_row} that must equal a value of the events.
+   *
+   * @param column quoted
+   * @param place of the value in an event
+   * @param operand gives the SQL for either side as it is compared
+   */
+  record Part(String column, int place, UnaryOperator<String> operand) {
+    String own() {
+      return operand.apply("child_row." + column);
+    }
+
+    String equalTo(String value) {
+      return own() + KeyComparison.EQUALS + operand.apply(value);
+    }
+  }
+
+  private final KeyEvents keys;
+  private final List<@Nullable SqlType> parameterTypes = new ArrayList<>();
+  private final List<@Nullable Object> parameters = new ArrayList<>();
+  private @Nullable String source;
+  private String condition = "";
+
+  private KeyMatch(KeyEvents keys) {
+    this.keys = keys;
+  }
+
+  /** Matches each row at most once. */
+  static KeyMatch ofOldKeys(KeyEvents keys, List<Part> columns) {
+    KeyMatch match = new KeyMatch(keys);
+    List<@Nullable Object[]> few = keys.few();
+    if (few == null) {
+      String old = String.join(", ", Each.map(columns, it -> "key" + it.place()));
+      match.join("(SELECT DISTINCT " + old + " FROM " + storedName() + ") AS changed", columns);
+    } else {
+      match.list(few, columns);
+    }
+    return match;
+  }
+
+  /** Also gives the statement the values of each event, as {@link #column}. */
+  static KeyMatch joining(KeyEvents keys, List<Part> columns) {
+    KeyMatch match = new KeyMatch(keys);
+    List<@Nullable Object[]> few = keys.few();
+    match.join(few == null ? storedName() + " AS changed" : match.values(few), columns);
+    return match;
+  }
+
+  /**
+   * Whether the columns still have the types of the events. If not, ALTER COLUMN TYPE has rewritten
+   * and validated the rows since.
+   */
+  static boolean fits(KeyEvents keys, TableDescriptor table, List<Integer> columnIds) {
+    return IntStream.range(0, columnIds.size())
+        .allMatch(i ->
+            KeyComparison.areAlike(keys.types().get(i), table.column(columnIds.get(i)).type()));
+  }
+
+  static String column(int index) {
+    return "changed.key" + index;
+  }
+
+  private static List<String> names(int count) {
+    return IntStream.range(0, count).mapToObj(i -> "key" + i).toList();
+  }
+
+  private static String storedName() {
+    return Names.quoted(StoredRows.SCHEMA) + ".changed_keys";
+  }
+
+  private void join(String rows, List<Part> columns) {
+    source = rows;
+    condition =
+        columns.stream()
+            .map(it -> it.equalTo(column(it.place())))
+            .collect(Collectors.joining(" AND "));
+  }
+
+  private String values(List<@Nullable Object[]> rows) {
+    List<String> texts = new ArrayList<>();
+    for (@Nullable Object[] row : rows) {
+      List<String> values = new ArrayList<>();
+      for (int i = 0; i < row.length; i++) {
+        values.add(parameter(row, i));
+      }
+      texts.add("(" + String.join(", ", values) + ")");
+    }
+    return "(VALUES %s) AS changed (%s)"
+        .formatted(String.join(", ", texts), String.join(", ", names(keys.types().size())));
+  }
+
+  private void list(List<@Nullable Object[]> rows, List<Part> columns) {
+    boolean single = columns.size() == 1;
+    List<String> all = new ArrayList<>();
+    // Filled up to a power of two, so that few texts are planned.
+    int count = Integer.highestOneBit(rows.size() * 2 - 1);
+    for (int at = 0; at < count; at++) {
+      @Nullable Object[] row = rows.get(Math.min(at, rows.size() - 1));
+      List<String> parts = new ArrayList<>();
+      for (Part part : columns) {
+        String value = parameter(row, part.place());
+        parts.add(single ? part.operand().apply(value) : part.equalTo(value));
+      }
+      all.add(single ? parts.getFirst() : "(" + String.join(" AND ", parts) + ")");
+    }
+    condition =
+        single
+            ? columns.getFirst().own() + " IN (" + String.join(", ", all) + ")"
+            : String.join(" OR ", all);
+  }
+
+  private String parameter(@Nullable Object[] row, int column) {
+    parameterTypes.add(keys.types().get(column).withoutModifiers());
+    parameters.add(row[column]);
+    return "$" + parameters.size();
+  }
+
+  /** The end of a statement: the joined keys, if any, after {@code joiner}, and WHERE. */
+  String clauses(String joiner) {
+    return (source == null ? "" : joiner + source) + " WHERE (" + condition + ")";
+  }
+
+  public KeyEvents keys() {
+    return keys;
+  }
+
+  /** The table that the SQL reads the keys from; null when they are parameters. */
+  public @Nullable StoredRows stored() {
+    return keys.few() == null
+        ? new StoredRows("changed_keys", names(keys.types().size()), keys.types())
+        : null;
+  }
+
+  public List<@Nullable SqlType> parameterTypes() {
+    return parameterTypes;
+  }
+
+  public List<@Nullable Object> parameters() {
+    return parameters;
+  }
+}

@@ -1,0 +1,70 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Runs work as the role that a [RunAs] names. Restricted work may leave nothing in the session
+/// would run or be read later, even if the owner is the current role: the session may return to a
+/// stronger one. PostgreSQL calls that a security-restricted operation.
+public record OwnerWork(SessionContext session, SessionTransaction transaction) {
+  public <T extends @Nullable Object> T get(RunAs role, Supplier<T> work) {
+    return switch (role) {
+      case RunAs.Caller _ -> work.get();
+      case RunAs.InPlaceOfCaller(Owner owner) -> {
+        Rights caller = session.user().rights();
+        yield restrictedAs(
+            owner,
+            () -> {
+              if (!owner.name(caller.catalog()).equals(caller.user())) {
+                session.settings().set("row_security", "off", /* local= */ false);
+              }
+              return work.get();
+            });
+      }
+      case RunAs.OwningRole(Owner owner, boolean restricted) ->
+          restricted ? restrictedAs(owner, work) : session.user().as(owner, work);
+    };
+  }
+
+  private <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {
+    long deferred = transaction.deferredReferences().triggers().added();
+    Runnable restoreSettings = session.settings().restorer();
+    T result;
+    try {
+      result = session.user().restrictedAs(owner, work);
+    } finally {
+      restoreSettings.run();
+    }
+    if (transaction.deferredReferences().triggers().added() != deferred) {
+      throw refused("fire deferred trigger");
+    }
+    return result;
+  }
+
+  /// Refuses DDL within restricted work that creates or changes a temporary object.
+  public static void requireNoTemporary(CatalogSnapshot before, CatalogSnapshot after) {
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.after() instanceof Relation it
+          && CatalogNames.isTemporary(after.schema(it.schemaId()).orElseThrow().name())) {
+        throw refused("create temporary table");
+      }
+    }
+  }
+
+  public static SqlException refused(String what) {
+    return new SqlException(
+        SqlState.INSUFFICIENT_PRIVILEGE,
+        "cannot " + what + " within security-restricted operation");
+  }
+}

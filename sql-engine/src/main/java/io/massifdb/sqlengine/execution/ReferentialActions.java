@@ -1,0 +1,491 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.catalog.name.KeyComparison;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.Names;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.reference.KeyEvents;
+import io.massifdb.execution.reference.ReferenceEvents;
+import io.massifdb.execution.trigger.StatementTriggers;
+import io.massifdb.expression.ShownValues;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import io.massifdb.sqlengine.transaction.CheckedKeys;
+import io.massifdb.sqlengine.transaction.DeferredReferences;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What foreign keys ask for after a statement: rows that refer to keys that went are looked for,
+ * changed or removed, by statements of our own in the same transaction, which may have such
+ * consequences themselves. What they read is validated at commit at every isolation level, so that
+ * no reference can appear meanwhile.
+ */
+public final class ReferentialActions {
+  private final InternalExecutor statements;
+  private final SessionTransaction transaction;
+  private final StatementTriggers triggers;
+
+  /** The events of each statement whose actions are still to run, oldest first. */
+  private final Deque<ReferenceEvents> queue = new ArrayDeque<>();
+
+  /** The keys to check when all actions have run. */
+  private final ReferenceEvents unchecked = new ReferenceEvents();
+
+  /** Only then can one action remove a key to which another has just moved references. */
+  private boolean hasParts;
+
+  /** The catalog under which the last action was planned. */
+  private CatalogSnapshot actedUnder;
+
+  /**
+   * @param triggers gets those that the actions fire
+   */
+  public ReferentialActions(
+      InternalExecutor statements, SessionTransaction transaction, StatementTriggers triggers) {
+    this.triggers = triggers;
+    this.actedUnder = transaction.catalog();
+    this.statements = statements;
+    this.transaction = transaction;
+  }
+
+  /** A foreign key with both of its tables. */
+  private record Reference(ForeignKey key, TableDescriptor child, TableDescriptor parent) {
+    List<String> childColumns() {
+      return quoted(child, key.columnIds());
+    }
+  }
+
+  private static List<String> quoted(TableDescriptor table, List<Integer> columnIds) {
+    return columnIds.stream().map(id -> Names.quoted(table.column(id).name())).toList();
+  }
+
+  /** Does what the events of a finished statement ask for, to the end, and uses them up. */
+  public void run(ReferenceEvents events) {
+    if (Work.waits().hasWaitedForRow()
+        && (events.has(KeyEvents.Kind.DELETED) || events.has(KeyEvents.Kind.UPDATED))) {
+      // The holder may have added a child: better 23503 now than 40001 at the commit.
+      transaction.open().catchUp();
+    }
+    queue.addAll(events.takeParts());
+    hasParts = !queue.isEmpty();
+    queue.add(events); // what the actions cause comes after all parts
+    try (unchecked) {
+      while (!queue.isEmpty()) {
+        try (ReferenceEvents next = queue.removeFirst()) {
+          if (next.has(KeyEvents.Kind.DELETED) || next.has(KeyEvents.Kind.UPDATED)) {
+            triggers.fireBeforeActions(
+                it -> transaction.deferredReferences().isDeferred(it.oid(), it.timing()));
+          }
+          next.groups().forEach(keys -> act(keys, next));
+        }
+      }
+      unchecked.groups().forEach(this::check);
+    } finally {
+      queue.forEach(ReferenceEvents::close);
+    }
+  }
+
+  private void act(KeyEvents keys, ReferenceEvents holder) {
+    if (keys.kind() == KeyEvents.Kind.CLAIMED) {
+      IndexDescriptor key =
+          new DeferrableKeys(statements, transaction.catalog()).find(keys.keyOid());
+      DeferredReferences deferred = transaction.deferredReferences();
+      holder.remove(keys);
+      (key != null && deferred.isDeferred(key.oid(), key.timing()) ? deferred.keys() : unchecked)
+          .add(keys);
+      return;
+    }
+    if (keys.kind() == KeyEvents.Kind.WRITTEN
+        && queue.stream().noneMatch(later -> later.removesKeysOf(keys.keyOid()))) {
+      return;
+    }
+    Reference reference = find(keys.keyOid());
+    if (reference == null) {
+      return;
+    }
+    ForeignKey.Action action =
+        switch (keys.kind()) {
+          case MISSING, PARTLY_NULL, WRITTEN, CLAIMED -> ForeignKey.Action.NO_ACTION;
+          case DELETED -> reference.key().onDelete();
+          case UPDATED -> reference.key().onUpdate();
+        };
+    switch (action) {
+      case NO_ACTION -> {
+        DeferredReferences deferred = transaction.deferredReferences();
+        boolean isDeferred = deferred.isDeferred(keys.keyOid(), reference.key().timing());
+        if (keys.kind() != KeyEvents.Kind.WRITTEN) {
+          holder.remove(keys);
+          (isDeferred ? deferred.keys() : unchecked).add(keys);
+        } else if (!isDeferred) {
+          // Now, or the action of a later part would delete or change the new row unnoticed.
+          guarded(keys, () -> withLeaving(reference, it -> requirePresent(it, keys)));
+        }
+      }
+      case RESTRICT -> guarded(keys, () -> withLeaving(reference, it -> restrict(it, keys)));
+      case CASCADE -> {
+        cascade(reference, keys);
+        for (Reference copy : leaving(reference, actedUnder)) {
+          // A change of keys must not be applied twice.
+          if (keys.kind() == KeyEvents.Kind.DELETED
+              || holder.groups().stream()
+                  .noneMatch(it -> it.keyOid() == copy.key().oid() && it.kind() == keys.kind())) {
+            cascade(copy, keys);
+          }
+        }
+      }
+      case SET_NULL -> withLeaving(reference, it -> assign(it, "NULL", keys));
+      case SET_DEFAULT -> {
+        withLeaving(reference, it -> assign(it, "DEFAULT", keys));
+        // The default must be a key too, which the assignment has checked; a row that keeps the
+        // removed key because it is the default is found here.
+        holder.remove(keys);
+        unchecked.add(keys);
+      }
+    }
+  }
+
+  private void withLeaving(Reference reference, Consumer<Reference> work) {
+    work.accept(reference);
+    leaving(reference, transaction.catalog()).forEach(work);
+  }
+
+  /**
+   * The copies of the key in partitions whose detach is pending. The events may be from a plan that
+   * did not know them yet.
+   */
+  private static List<Reference> leaving(Reference reference, CatalogSnapshot catalog) {
+    if (!reference.child().isPartitioned()) {
+      return List.of();
+    }
+    return catalog.table(reference.child().id()).stream()
+        .flatMap(it -> PartitionTree.subtreeWithLeaving(catalog, it).stream().skip(1))
+        .filter(it -> it.partitioning().isDetachPending())
+        .flatMap(table ->
+            table.foreignKeys().stream()
+                .filter(it -> PartitionTree.isCopy(table, it, reference.child(), reference.key()))
+                .map(it -> new Reference(it, table, reference.parent())))
+        .toList();
+  }
+
+  private void restrict(Reference reference, KeyEvents keys) {
+    List<Object> key = referenced(reference, keys, false, false);
+    if (key != null && awaitsChildren()) {
+      key = referenced(reference, keys, false, true);
+    }
+    if (key != null) {
+      throw stillReferenced(reference, key);
+    }
+  }
+
+  private void cascade(Reference reference, KeyEvents keys) {
+    List<String> columns = reference.childColumns();
+    if (keys.kind() == KeyEvents.Kind.DELETED) {
+      KeyMatch match = KeyMatch.ofOldKeys(keys, parts(reference));
+      change(
+          reference,
+          "DELETE FROM " + child(reference) + " AS child_row" + match.clauses(" USING "),
+          match);
+      return;
+    }
+    // In one statement: a key may become one that another row leaves.
+    List<String> set = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      set.add(columns.get(i) + " = " + KeyMatch.column(columns.size() + i));
+    }
+    update(reference, set, KeyMatch.joining(keys, parts(reference)));
+  }
+
+  private void assign(Reference reference, String value, KeyEvents keys) {
+    ForeignKey key = reference.key();
+    boolean some = keys.kind() == KeyEvents.Kind.DELETED && !key.setOnDelete().isEmpty();
+    List<String> columns = quoted(reference.child(), some ? key.setOnDelete() : key.columnIds());
+    update(
+        reference,
+        columns.stream().map(column -> column + " = " + value).toList(),
+        KeyMatch.ofOldKeys(keys, parts(reference)));
+  }
+
+  private void update(Reference reference, List<String> set, KeyMatch match) {
+    change(
+        reference,
+        "UPDATE %s AS child_row SET %s%s"
+            .formatted(child(reference), String.join(", ", set), match.clauses(" FROM ")),
+        match);
+  }
+
+  private void change(Reference reference, String sql, KeyMatch match) {
+    guarded(
+        match.keys(),
+        () ->
+            statements.act(
+                RunAs.forKeyOf(reference.child()),
+                sql,
+                match,
+                triggers,
+                cursor -> drain(reference, cursor)));
+  }
+
+  /** Runs the statements that keep the constraint of the keys. */
+  private void guarded(KeyEvents keys, Runnable work) {
+    Transaction open = transaction.open();
+    if (open.isolation() != IsolationLevel.READ_COMMITTED) {
+      work.run();
+      return;
+    }
+    CheckedKeys checked =
+        transaction
+            .deferredReferences()
+            .checked(() -> new CheckedKeys(new ReferenceEvents(), it -> verify(it, false)));
+    open.checkRepeatably(work, checked);
+    checked.keys().addCopy(keys);
+  }
+
+  private void drain(Reference reference, ResultCursor cursor) {
+    actedUnder = transaction.catalog();
+    if (hasParts && reference.key().onUpdate() == ForeignKey.Action.CASCADE) {
+      // As in PostgreSQL, the new references are checked after the actions that are queued now.
+      cursor.references().noteWritten();
+      cursor.references().checkAtEnd(reference.parent().id());
+    }
+    cursor.drain();
+    ReferenceEvents caused = cursor.references();
+    // Deletions share a statement. Key changes do not: one may go on from where another ended.
+    if (queue.isEmpty()
+        || caused.has(KeyEvents.Kind.UPDATED)
+        || caused.has(KeyEvents.Kind.WRITTEN)
+        || queue.getLast().has(KeyEvents.Kind.WRITTEN)) {
+      queue.add(new ReferenceEvents());
+    }
+    queue.getLast().takeFrom(caused);
+  }
+
+  /** Fails if a row refers to one of the keys and no row has it, or if two rows claim one. */
+  void check(KeyEvents keys) {
+    if (keys.kind() == KeyEvents.Kind.CLAIMED) {
+      new DeferrableKeys(statements, transaction.catalog()).lock(keys);
+    }
+    guarded(keys, () -> verify(keys, awaitsChildren()));
+  }
+
+  /** A child that another transaction is deleting counts only if that one rolls back. */
+  private boolean awaitsChildren() {
+    return transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
+  }
+
+  /**
+   * @param locks false when the commit repeats the check, at a timestamp that cannot move
+   */
+  private void verify(KeyEvents keys, boolean locks) {
+    if (keys.kind() == KeyEvents.Kind.CLAIMED) {
+      new DeferrableKeys(statements, transaction.catalog()).check(keys);
+      return;
+    }
+    Reference reference = find(keys.keyOid());
+    if (reference != null && !isRetyped(reference, keys)) {
+      withLeaving(reference, it -> verify(it, keys, locks));
+    }
+  }
+
+  private void verify(Reference reference, KeyEvents keys, boolean locks) {
+    if (keys.kind() == KeyEvents.Kind.PARTLY_NULL) {
+      requireNotPartlyNull(reference, keys);
+    } else if (!keys.kind().removes()) {
+      requirePresent(reference, keys);
+    } else if (referenced(reference, keys, false, false) != null) {
+      List<Object> key = referenced(reference, keys, true, locks);
+      if (key != null) {
+        throw stillReferenced(reference, key);
+      }
+    }
+  }
+
+  private static boolean isRetyped(Reference reference, KeyEvents keys) {
+    return keys.kind().removes()
+        ? !KeyMatch.fits(keys, reference.parent(), reference.key().referencedColumnIds())
+        : !KeyMatch.fits(keys, reference.child(), reference.key().columnIds());
+  }
+
+  private List<KeyMatch.Part> parts(Reference reference) {
+    CatalogExtensions extensions =
+        new CatalogExtensions(transaction.catalog(), reference.child().databaseId());
+    List<String> columns = reference.childColumns();
+    List<KeyMatch.Part> parts = new ArrayList<>();
+    for (KeyComparison each :
+        KeyComparison.of(reference.key(), reference.child(), reference.parent())) {
+      parts.add(
+          new KeyMatch.Part(
+              columns.get(parts.size()), parts.size(), it -> each.operand(it, extensions)));
+    }
+    return parts;
+  }
+
+  /** A row that still has one of the keys is found by any of its values that is not NULL. */
+  private void requireNotPartlyNull(Reference reference, KeyEvents keys) {
+    String own = String.join(", ", Each.map(reference.childColumns(), it -> "child_row." + it));
+    for (KeyMatch.Part part : parts(reference)) {
+      List<@Nullable Object[]> few = keys.few();
+      if (few != null && Each.all(few, it -> it[part.place()] == null)) {
+        continue;
+      }
+      KeyMatch match = KeyMatch.ofOldKeys(keys, List.of(part));
+      String sql =
+          "SELECT 1 FROM %s AS child_row%s AND pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.>) 0 LIMIT 1"
+              .formatted(child(reference), match.clauses(", "), own);
+      if (statements.guard(
+          RunAs.forKeyOf(reference.child()), sql, match, it -> it.next() != null)) {
+        throw refused(
+            reference, "MATCH FULL does not allow mixing of null and nonnull key values.");
+      }
+    }
+  }
+
+  private void requirePresent(Reference reference, KeyEvents keys) {
+    List<Object> key = referenced(reference, keys, true, false);
+    if (key != null) {
+      throw absent(reference, key);
+    }
+  }
+
+  /**
+   * One of the keys that a row refers to, in the types of that row; null when there is none.
+   *
+   * @param missing only a key that no row of the referenced table has
+   * @param locks whether the row is locked FOR KEY SHARE
+   */
+  private @Nullable List<Object> referenced(
+      Reference reference, KeyEvents keys, boolean missing, boolean locks) {
+    List<String> columns = reference.childColumns();
+    List<String> own = columns.stream().map(column -> "child_row." + column).toList();
+    KeyMatch match = KeyMatch.ofOldKeys(keys, parts(reference));
+    String absent =
+        missing
+            ? " AND "
+                + KeyComparison.violation(
+                    reference.key(), reference.child(), "child_row", transaction.catalog())
+            : "";
+    String sql =
+        "SELECT %s FROM %s AS child_row%s%s LIMIT 1%s"
+            .formatted(
+                String.join(", ", own),
+                child(reference),
+                match.clauses(", "),
+                absent,
+                locks ? " FOR KEY SHARE OF child_row" : "");
+    return statements.<@Nullable List<Object>>guard(
+        RunAs.forKeyOf(reference.child()),
+        sql,
+        match,
+        cursor -> {
+          Batch found = cursor.next();
+          return found == null
+              ? null
+              : IntStream.range(0, own.size())
+                  .mapToObj(i -> Objects.requireNonNull(found.get(0, i)))
+                  .toList();
+        });
+  }
+
+  private String child(Reference reference) {
+    return qualified(reference.child());
+  }
+
+  private String qualified(TableDescriptor table) {
+    return Names.qualified(table, transaction.catalog());
+  }
+
+  private @Nullable Reference find(long keyOid) {
+    CatalogSnapshot catalog = transaction.catalog();
+    TableDescriptor child = catalog.tableOfForeignKey(keyOid).orElse(null);
+    if (child != null) {
+      for (ForeignKey key : child.foreignKeys()) {
+        if (key.oid() == keyOid) {
+          TableDescriptor parent = catalog.table(key.referencedTableId()).orElse(null);
+          return parent == null ? null : new Reference(key, child, parent);
+        }
+      }
+    }
+    return null;
+  }
+
+  private SqlException absent(Reference reference, List<Object> values) {
+    return refused(
+            reference,
+            "Key (%s)=(%s) is not present in table \"%s\"."
+                .formatted(
+                    names(reference.child(), reference.key().columnIds()),
+                    texts(reference, values),
+                    reference.parent().name()))
+        .showing(
+            ShownValues.ofAbsentKey(
+                reference.child().id(), reference.key().columnIds(), reference.parent().name()));
+  }
+
+  private SqlException refused(Reference reference, String detail) {
+    return violation(
+        "insert or update on table \"%s\" violates foreign key constraint \"%s\""
+            .formatted(reference.child().name(), reference.key().name()),
+        detail,
+        reference);
+  }
+
+  private SqlException stillReferenced(Reference reference, List<Object> values) {
+    return violation(
+            "update or delete on table \"%s\" violates foreign key constraint \"%s\" on table \"%s\""
+                .formatted(
+                    reference.parent().name(), reference.key().name(), reference.child().name()),
+            "Key (%s)=(%s) is still referenced from table \"%s\"."
+                .formatted(
+                    names(reference.parent(), reference.key().referencedColumnIds()),
+                    texts(reference, values),
+                    reference.child().name()),
+            reference)
+        .showing(
+            new ShownValues(
+                reference.parent().id(),
+                reference.key().referencedColumnIds(),
+                "Key is still referenced from table \"" + reference.child().name() + "\"."));
+  }
+
+  private SqlException violation(String message, String detail, Reference reference) {
+    String schema = transaction.catalog().schema(reference.child().schemaId()).orElseThrow().name();
+    return new SqlException(SqlState.FOREIGN_KEY_VIOLATION, message)
+        .withDetail(detail)
+        .withSubject(
+            new SqlException.Subject(
+                schema, reference.child().name(), null, reference.key().name()));
+  }
+
+  private static String names(TableDescriptor table, List<Integer> columnIds) {
+    return String.join(", ", columnIds.stream().map(id -> table.column(id).name()).toList());
+  }
+
+  private String texts(Reference reference, List<Object> values) {
+    List<String> texts = new ArrayList<>();
+    for (int i = 0; i < values.size(); i++) {
+      SqlType type = reference.child().column(reference.key().columnIds().get(i)).type();
+      texts.add(TextFormat.format(values.get(i), type, statements.evaluation()));
+    }
+    return String.join(", ", texts);
+  }
+}

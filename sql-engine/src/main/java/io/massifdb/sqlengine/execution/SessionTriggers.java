@@ -1,0 +1,196 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.execution.trigger.TriggerCall;
+import io.massifdb.execution.trigger.TriggerSession;
+import io.massifdb.execution.trigger.TriggerSite;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.sqlengine.execution.routine.TriggerFunction;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.txnlayer.IsolationLevel;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Calls trigger functions in the session's transaction. */
+public final class SessionTriggers implements TriggerSession {
+  private static final int COUNTERS = 64;
+
+  private final SessionContext session;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+  private final BusyTables busy = new BusyTables();
+  private @Nullable TriggerTimes times;
+
+  /** The count of writes at the last one to a table, by the hash of the table. */
+  private final long[] lastWrites = new long[COUNTERS];
+
+  private long writes;
+
+  public SessionTriggers(
+      SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
+    this.session = session;
+    this.transaction = transaction;
+    this.executor = executor;
+  }
+
+  @Override
+  public boolean isReplica() {
+    return session.settings().get("session_replication_role").equals("replica");
+  }
+
+  public void statementBegins(List<LockRequest> locks) {
+    for (int i = 0; i < locks.size(); i++) {
+      if (locks.get(i).mode() == LockMode.ROW_EXCLUSIVE) {
+        lastWrites[Math.floorMod(locks.get(i).name().id(), COUNTERS)] = ++writes;
+      }
+    }
+  }
+
+  /** The higher levels lock a parent at once, since they could not look past its removal later. */
+  @Override
+  public boolean defersParents(long keyOid, ForeignKey.Timing timing) {
+    return transaction.deferredReferences().isDeferred(keyOid, timing)
+        && transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
+  }
+
+  @Override
+  public long writes() {
+    return writes;
+  }
+
+  @Override
+  public long lastWriteTo(long tableId) {
+    return lastWrites[Math.floorMod(tableId, COUNTERS)];
+  }
+
+  @Override
+  public @Nullable RecordValue call(TriggerCall call) {
+    TriggerTimes measured = times;
+    return measured == null
+        ? invoke(call)
+        : measured.<@Nullable RecordValue>measure(call.site(), () -> invoke(call));
+  }
+
+  /** Runs a statement, and notes what its triggers take. */
+  public void measuring(TriggerTimes into, Runnable statement) {
+    TriggerTimes before = times;
+    times = into;
+    try {
+      statement.run();
+    } finally {
+      times = before;
+    }
+  }
+
+  private @Nullable RecordValue invoke(TriggerCall call) {
+    int depth = session.statement().triggerDepth();
+    session.statement().setTriggerDepth(depth + 1);
+    busy.enter(call.site().table().tableId());
+    try {
+      long function = call.trigger().action().functionId();
+      if (function != 0) {
+        return executor
+            .routines()
+            .<@Nullable RecordValue>enter(function, it -> ((TriggerFunction) it).fire(call));
+      }
+      return BuiltInTriggers.call(
+          Objects.requireNonNull(call.trigger().action().builtIn()), call, executor);
+    } finally {
+      busy.leave();
+      session.statement().setTriggerDepth(depth);
+    }
+  }
+
+  @Override
+  public void using(long tableId, Runnable work) {
+    busy.enter(tableId);
+    try {
+      work.run();
+    } finally {
+      busy.leave();
+    }
+  }
+
+  /** 55006 if the change of the catalog concerns a table that is busy. */
+  public void requireIdle(String command, CatalogSnapshot before, CatalogSnapshot after) {
+    busy.requireUnchanged(
+        command, before, after, transaction.deferredReferences().triggers().tables());
+    BusyTables.requireNoPendingKeys(
+        command,
+        before,
+        after,
+        key ->
+            new DeferredParents(transaction, before, executor.evaluation(List.of()))
+                .isPending(key));
+  }
+
+  /** Makes a call that was put off, unless its trigger was dropped meanwhile. */
+  public void callDeferred(TriggerCall call) {
+    TableDescriptor table = transaction.catalog().table(call.site().table().tableId()).orElse(null);
+    if (table != null && table.triggers().has(call.trigger().oid())) {
+      var _ =
+          call(
+              new TriggerCall(
+                  present(call.site(), table), call.oldRow(), call.newRow(), List.of()));
+    }
+  }
+
+  /**
+   * The table, its schema, its columns or the trigger may have been renamed since the call was put
+   * off.
+   */
+  private TriggerSite present(TriggerSite site, TableDescriptor table) {
+    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
+    if (table.version() == site.table().version() && schema.equals(site.table().schemaName())) {
+      return site;
+    }
+    Trigger trigger =
+        Each.filter(table.triggers().list(), it -> it.oid() == site.trigger().oid()).getFirst();
+    return new TriggerSite(
+        trigger,
+        site.event(),
+        TableLayout.of(table, schema),
+        SqlType.row(CatalogTypes.rowType(table)));
+  }
+
+  public void fireForTruncate(List<TableDescriptor> tables, Trigger.Time time) {
+    for (TableDescriptor table : tables) {
+      for (Trigger trigger : table.triggers().list()) {
+        if (trigger.time() == time
+            && trigger.events().contains(Trigger.Event.TRUNCATE)
+            && trigger.mode().firesIn(isReplica())
+            && holds(trigger)) {
+          TableLayout layout =
+              TableLayout.of(
+                  table, transaction.catalog().schema(table.schemaId()).orElseThrow().name());
+          TriggerSite site =
+              new TriggerSite(
+                  trigger,
+                  Trigger.Event.TRUNCATE,
+                  layout,
+                  SqlType.row(CatalogTypes.rowType(table)));
+          var _ = call(new TriggerCall(site, null, null, List.of()));
+        }
+      }
+    }
+  }
+
+  /** The WHEN of a statement trigger reads no column. */
+  private boolean holds(Trigger trigger) {
+    String query = trigger.conditionSql();
+    return query == null
+        || executor.own().define(RunAs.CALLER, "SELECT WHERE " + Trigger.conditionOf(query)) > 0;
+  }
+}

@@ -1,0 +1,136 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.execution.BatchInserter;
+import io.massifdb.execution.RejectedRows;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.reference.ReferenceEvents;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.execution.bulk.EmptyTableLoad;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Inserts batches of rows that come from outside of a plan, as those of COPY do: by ingestion where
+ * the table allows it, else each batch as a statement.
+ */
+public final class TableLoad implements AutoCloseable {
+  private final PlanExecutor executor;
+  private final BatchInserter inserter;
+  private final PlannedStatement statement;
+  private final @Nullable ExecutionContext ingesting;
+  private final @Nullable EmptyTableLoad existing;
+
+  /** References that the batches left open: a row may refer to one of a later batch. */
+  private final ReferenceEvents unchecked;
+
+  private long rows;
+
+  /**
+   * @param statement of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
+   */
+  public TableLoad(PlanExecutor executor, PlannedStatement statement) {
+    this(executor, statement, false);
+  }
+
+  /**
+   * @param commitsAtEnd whether the transaction commits between {@link #finish} and {@link #close}
+   */
+  public TableLoad(PlanExecutor executor, PlannedStatement statement, boolean commitsAtEnd) {
+    this.statement = statement;
+    this.executor = executor;
+    this.inserter = new BatchInserter((PhysicalPlan.Mutation) statement.plan());
+    this.unchecked = new ReferenceEvents(executor.triggers());
+    ingesting =
+        statement.plan() instanceof PhysicalPlan.Insert insert
+                && executor.mayIngest(insert, statement)
+            ? executor.beginInsert(statement)
+            : null;
+    existing =
+        commitsAtEnd
+                && ingesting == null
+                && !statement.writesRowByRow()
+                && statement.plan() instanceof PhysicalPlan.Insert insert
+            ? executor.bulk().intoExisting(insert)
+            : null;
+  }
+
+  /** The columns of the batch are the plan's parameters. */
+  public void add(Batch batch) {
+    add(batch, null);
+  }
+
+  /**
+   * @param locate adds the origin of a rejected row to its error
+   */
+  public void add(
+      Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
+    ExecutionContext context =
+        nextContext()
+            .withReferences(new ReferenceEvents(executor.triggers(), unchecked.triggers()));
+    try (ReferenceEvents events = context.references()) {
+      events.checkAtEnd(inserter.plan().table().tableId());
+      rows += inserter.insert(batch, context);
+      unchecked.takeFrom(events);
+    } catch (SqlException e) {
+      if (locate == null) {
+        throw e;
+      }
+      // The rows that triggers or functions have made cannot be tested again.
+      RejectedRows.Place place =
+          inserter.plan().duties().mayChangeRows() || statement.writesRowByRow()
+              ? inserter.unfinished()
+              : isAboutData(e) ? inserter.rejected(batch, e, context) : null;
+      throw place == null ? e : locate.apply(e, place);
+    }
+  }
+
+  private ExecutionContext nextContext() {
+    if (ingesting != null) {
+      return ingesting;
+    }
+    ExecutionContext context = executor.beginInsert(statement);
+    return existing == null ? context : existing.forBatch(context);
+  }
+
+  /** Data exceptions and constraint violations. */
+  private static boolean isAboutData(SqlException error) {
+    String code = error.state().code();
+    return code.startsWith("22") || code.startsWith("23");
+  }
+
+  public TableLayout table() {
+    return inserter.plan().table();
+  }
+
+  /** Returns the number of rows. */
+  public long finish() {
+    if (rows == 0 && !inserter.plan().duties().triggers().isEmpty()) {
+      add(new Batch(0, new Vector[0])); // for the statement triggers
+    }
+    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+      load.finish();
+    }
+    if (existing != null) {
+      existing.finish(() -> executor.beginInsert(statement));
+    }
+    executor.consequences(unchecked);
+    return rows;
+  }
+
+  @Override
+  public void close() {
+    if (existing != null) {
+      existing.close();
+    }
+    unchecked.close();
+    if (ingesting != null && ingesting.data() instanceof BulkLoad load) {
+      load.close();
+    }
+  }
+}

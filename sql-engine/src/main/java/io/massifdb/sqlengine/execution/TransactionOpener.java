@@ -1,0 +1,60 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.sqlengine.transaction.AsOfTimestamp;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Opens the transaction that a statement needs, in the past if it says AS OF SYSTEM TIME. */
+public final class TransactionOpener {
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+
+  public TransactionOpener(SessionTransaction transaction, PlanExecutor executor) {
+    this.transaction = transaction;
+    this.executor = executor;
+  }
+
+  /** Opens a transaction for the statement unless one is open, in the past if it says so. */
+  public void begin(ParsedStatement parsed) {
+    boolean inBlock = transaction.inBlock();
+    transaction.ensure();
+    AsOf asOf = parsed.asOf();
+    if (asOf != null) {
+      if (inBlock) {
+        throw new SqlException(
+            SqlState.READ_ONLY_SQL_TRANSACTION,
+            "AS OF SYSTEM TIME needs a transaction of its own",
+            null,
+            "Use BEGIN AS OF SYSTEM TIME.");
+      }
+      readPast(asOf);
+    }
+  }
+
+  /**
+   * A catalog lookup takes a transaction. Left open, it would make the statement that follows the
+   * second of its transaction, which is not retried after a conflict.
+   */
+  public <T> T withoutBeginning(Supplier<T> lookup) {
+    boolean opened = transaction.status() == SessionTransaction.Status.IDLE;
+    try {
+      return lookup.get();
+    } finally {
+      if (opened && transaction.status() == SessionTransaction.Status.IMPLICIT) {
+        transaction.endPreparation();
+      }
+    }
+  }
+
+  /** Makes the transaction read the past. It computes the clause's moment when it begins. */
+  public void readPast(AsOf asOf) {
+    EvaluationContext context = executor.evaluation(List.of());
+    transaction.readPast(asOf, now -> AsOfTimestamp.millis(asOf, now, context));
+  }
+}

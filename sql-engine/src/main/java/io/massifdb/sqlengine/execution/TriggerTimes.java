@@ -1,0 +1,87 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.execution.trigger.TriggerSite;
+import io.massifdb.expression.json.JsonText;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the triggers of one statement took, for EXPLAIN ANALYZE. Their own triggers are included.
+ */
+public final class TriggerTimes {
+  private final LongSupplier nanos;
+  private final Map<Name, Sum> sums = new LinkedHashMap<>();
+  private boolean inCall;
+
+  private record Name(String trigger, String table) {}
+
+  private record Sum(long nanos, long calls) {
+    Sum plus(Sum other) {
+      return new Sum(nanos + other.nanos, calls + other.calls);
+    }
+
+    String millis() {
+      return String.format(Locale.ROOT, "%.3f", nanos / 1e6);
+    }
+  }
+
+  /**
+   * @param nanos a monotonic clock
+   */
+  public TriggerTimes(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  <T extends @Nullable Object> T measure(TriggerSite site, Supplier<T> call) {
+    if (inCall) {
+      return call.get();
+    }
+    long begun = nanos.getAsLong();
+    inCall = true;
+    try {
+      return call.get();
+    } finally {
+      inCall = false;
+      sums.merge(
+          new Name(site.trigger().name(), site.table().name()),
+          new Sum(nanos.getAsLong() - begun, 1),
+          Sum::plus);
+    }
+  }
+
+  public List<String> lines() {
+    boolean several = sums.keySet().stream().map(Name::table).distinct().count() > 1;
+    return each((name, sum) ->
+        "Trigger %s%s: time=%s calls=%d"
+            .formatted(
+                name.trigger(), several ? " on " + name.table() : "", sum.millis(), sum.calls()));
+  }
+
+  /** The member of the JSON object; none if no trigger fired. */
+  public List<String> json() {
+    List<String> objects =
+        each((name, sum) ->
+            "{\"Trigger Name\": %s, \"Relation\": %s, \"Time\": %s, \"Calls\": %d}"
+                .formatted(
+                    quoted(name.trigger()), quoted(name.table()), sum.millis(), sum.calls()));
+    return objects.isEmpty()
+        ? List.of()
+        : List.of("\"Triggers\": [" + String.join(", ", objects) + "]");
+  }
+
+  private static String quoted(String name) {
+    StringBuilder out = new StringBuilder();
+    JsonText.quote(out, name);
+    return out.toString();
+  }
+
+  private List<String> each(BiFunction<Name, Sum, String> text) {
+    return sums.entrySet().stream().map(it -> text.apply(it.getKey(), it.getValue())).toList();
+  }
+}

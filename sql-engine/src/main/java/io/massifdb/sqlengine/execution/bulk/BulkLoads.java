@@ -1,0 +1,188 @@
+package io.massifdb.sqlengine.execution.bulk;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.ddl.gc.PendingLoads;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.table.Truncation;
+import io.massifdb.execution.access.DataAccess;
+import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.bulk.BulkServices;
+import io.massifdb.execution.bulk.IndexBuild;
+import io.massifdb.execution.bulk.PrivateSpans;
+import io.massifdb.execution.bulk.RowMove;
+import io.massifdb.execution.memory.MemoryBudget;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.planner.plan.Locking;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.state.RangeAdministration;
+import io.massifdb.sqlengine.state.activity.IndexProgress;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
+public final class BulkLoads implements PrivateSpans {
+  private final SessionContext session;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final RangeAdministration ranges;
+  private final SpillSpace spill;
+  private final ClusterSettings settings;
+  private final SessionTransaction transaction;
+  private final PendingLoads pending;
+
+  public BulkLoads(
+      SessionContext session,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      RangeAdministration ranges,
+      SpillSpace spill,
+      ClusterSettings settings,
+      SessionTransaction transaction) {
+    this.session = session;
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.ranges = ranges;
+    this.spill = spill;
+    this.settings = settings;
+    this.transaction = transaction;
+    this.pending = new PendingLoads(catalogStore.entries(), transactions);
+  }
+
+  /** Whether the INSERT fills a table that is private and empty, and never reads what it wrote. */
+  public boolean mayIngest(PhysicalPlan.Insert insert) {
+    return transaction.isPrivateAndUnused(insert.table()) && onlyWrites(insert);
+  }
+
+  /** For a COPY that commits when it ends. Null if its rows can only be ordinary writes. */
+  public @Nullable EmptyTableLoad intoExisting(PhysicalPlan.Insert insert) {
+    CatalogSnapshot catalog = transaction.catalog();
+    TableDescriptor table = catalog.table(insert.table().tableId()).orElseThrow();
+    boolean possible =
+        onlyWrites(insert)
+            && PartitionTree.foreignKeys(catalog, table).isEmpty()
+            && !Each.any(table.indexes(), IndexDescriptor::isDeferrableKey)
+            && Truncation.mayMove(table)
+            && PublishedTable.of(table, catalog).isEmpty()
+            && !transaction.open().hasWrites()
+            && settings.isActive(FormatFeature.SESSION_PRESENCE);
+    return possible
+        ? new EmptyTableLoad(
+            transactions, catalogStore, ranges, transaction, this, table, insert.table())
+        : null;
+  }
+
+  private static boolean onlyWrites(PhysicalPlan.Insert insert) {
+    long table = insert.table().tableId();
+    return insert.conflict() == null
+        && insert.table().secondaries().stream().noneMatch(IndexLayout::excludes)
+        && insert.duties().isEmpty()
+        && insert.returning() == null
+        && insert.references().stream().noneMatch(it -> it.parent().tableId() == table);
+  }
+
+  public BulkLoad load(
+      PhysicalPlan.Insert insert,
+      DataAccess data,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    return new BulkLoad(data, insert.table(), this, services(memory, evaluation));
+  }
+
+  /** Whether the table holds enough for ingestion to pay. Reads no more than that much. */
+  public boolean isLarge(TableDescriptor table) {
+    transaction.open().beginStatement();
+    DataAccess data = new TransactionAccess(transaction.open(), false, true, null);
+    KeySpans rows = KeySpans.of(TableLayout.of(table, "").primary().span());
+    long bytes = 0;
+    try (DataAccess.Chunks chunks = data.scan(rows, false, null, 0, Locking.NONE)) {
+      for (DataAccess.Chunk chunk = chunks.next(); chunk != null; chunk = chunks.next()) {
+        for (KeyValue row : chunk.pairs()) {
+          bytes += row.key().length() + Objects.requireNonNull(row.value()).length;
+        }
+        if (bytes >= transactions.ingestBytesMin()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Builds an index that the running statement has created. False if the table is too small. */
+  public boolean buildIndex(
+      TableDescriptor table,
+      TableLayout layout,
+      IndexDescriptor index,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    IndexProgress progress = new IndexProgress(session.progress(), table, index);
+    try (IndexBuild build =
+        new IndexBuild(layout, index.id(), services(memory, evaluation), progress)) {
+      boolean large = build.scan(new TransactionAccess(transaction.open(), false, true, null));
+      if (large) {
+        build.load(this);
+      }
+      return large;
+    }
+  }
+
+  /**
+   * Fills the primary index that the running statement has given a table. Returns the number of
+   * rows.
+   */
+  public long moveRows(
+      TableDescriptor old,
+      TableDescriptor table,
+      MemoryBudget memory,
+      EvaluationContext evaluation) {
+    String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
+    transaction.open().beginStatement();
+    long rows =
+        new RowMove(
+                TableLayout.of(old, schema),
+                TableLayout.of(table.withIndexes(List.of()), schema),
+                new IndexProgress(session.progress(), table, table.primary()))
+            .run(
+                new TransactionAccess(transaction.open(), false, true, null),
+                this,
+                services(memory, evaluation));
+    if (rows > 0) {
+      // A later load of this transaction must not take the table for empty.
+      transaction.schema().noteUse(Set.of(table.id()));
+    }
+    return rows;
+  }
+
+  BulkServices services(MemoryBudget memory, EvaluationContext evaluation) {
+    return new BulkServices(transactions, memory, spill, evaluation, session.interruption()::check);
+  }
+
+  @Override
+  public Timestamp beginIngestion(List<IndexLayout> indexes) {
+    indexes.forEach(index -> pending.begin(transaction.open(), index.tableId(), index.indexId()));
+    return transaction.open().id().begin();
+  }
+
+  @Override
+  public void endIngestion() {
+    pending.end();
+  }
+}

@@ -1,0 +1,169 @@
+package io.massifdb.sqlengine.execution.bulk;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.table.Truncation;
+import io.massifdb.execution.bulk.BulkLoad;
+import io.massifdb.execution.bulk.DivertedLoad;
+import io.massifdb.execution.bulk.TableProbe;
+import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.write.row.DuplicateKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.sqlengine.state.RangeAdministration;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// A COPY into a committed table that may be empty (ADR 0103). Once it is large, its rows are
+/// ingested into spare indexes, which replace those of the table at the commit. A transaction with
+/// an older catalog could not follow that change, so the session must be alone in its database
+/// then.
+public final class EmptyTableLoad implements AutoCloseable {
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final RangeAdministration ranges;
+  private final SessionTransaction transaction;
+  private final BulkLoads bulk;
+  private final TableDescriptor table;
+  private final TableLayout layout;
+
+  /// Null once it is decided that the rows stay ordinary writes.
+  private @Nullable DivertedLoad load;
+
+  /// The table with the spare indexes, once the rows go there.
+  private @Nullable TableDescriptor spare;
+
+  EmptyTableLoad(
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      RangeAdministration ranges,
+      SessionTransaction transaction,
+      BulkLoads bulk,
+      TableDescriptor table,
+      TableLayout layout) {
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.ranges = ranges;
+    this.transaction = transaction;
+    this.bulk = bulk;
+    this.table = table;
+    this.layout = layout;
+
+    this.load = new DivertedLoad(layout);
+  }
+
+  /// Where the next batch is written.
+  public ExecutionContext forBatch(ExecutionContext context) {
+    if (load != null && spare == null && load.writtenBytes() >= transactions.ingestBytesMin()) {
+      if (isReplaceable() && isAlone()) {
+        divert(load, context);
+      } else {
+        load = null;
+      }
+    }
+    return load == null ? context : context.withData(load.over(context.data()));
+  }
+
+  private boolean isAlone() {
+    try {
+      return transaction.schema().excludeOtherSessions();
+    } finally {
+      transaction.schema().presence().admitOthers();
+    }
+  }
+
+  private void divert(DivertedLoad rows, ExecutionContext context) {
+
+    CatalogSnapshot catalog = transaction.catalog();
+    SchemaChange emptied = SchemaChange.of(catalog.with(Truncation.emptied(table)));
+    spare =
+        IndexIds.madeUnique(catalog, emptied, catalogStore::newId)
+            .catalog()
+            .table(table.id())
+            .orElseThrow();
+    TableLayout target = TableLayout.of(spare, layout.schemaName()).withObjectNames(spare, catalog);
+    rows.divert(
+        target,
+        new BulkLoad(
+            context.data(), target, bulk, bulk.services(context.memory(), context.evaluation())));
+  }
+
+  /// Whether nothing would be lost with the table's present indexes: a row, a split point, a
+  /// stream's messages or another's DDL.
+  private boolean isReplaceable() {
+    CatalogSnapshot newest = catalogStore.latest();
+    return newest.table(table.id()).filter(table::equals).isPresent()
+        && PublishedTable.of(table, newest).isEmpty()
+        && isEmpty()
+        && !ranges.isSplit(layout.primary().span());
+  }
+
+  /// It reads the present, which the snapshot of the session's transaction may not show.
+  private boolean isEmpty() {
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      return TableProbe.count(table, reader, 1) == 0;
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  /// The transaction must commit next, since new sessions may wait from here until [#close].
+  public void finish(Supplier<ExecutionContext> statement) {
+    DivertedLoad rows = load;
+    TableDescriptor filled = spare;
+    if (rows == null || filled == null) {
+      return;
+    }
+    rows.finish();
+    if (!tryToReplace(filled)) {
+      transaction.schema().presence().admitOthers();
+      // The ingestion has fixed a snapshot, which lies below those that others have taken since.
+      transaction.open().catchUp();
+      ExecutionContext context = statement.get();
+      Key taken = rows.writeBack(context.data());
+      if (taken != null) {
+        throw DuplicateKeys.error(layout, taken, context.evaluation());
+      }
+    }
+  }
+
+  private boolean tryToReplace(TableDescriptor filled) {
+    if (!transaction.schema().excludeOtherSessions()) {
+      return false;
+    }
+    int mark = transaction.locks().owner().mark();
+    // Jobs, and commits of unknown outcome, hold locks on the table without a session.
+    if (transaction
+            .schema()
+            .tryToLock(
+                List.of(
+                    LockName.object(table.id()).in(LockMode.ACCESS_EXCLUSIVE),
+                    LockName.definition(table.id()).in(LockMode.EXCLUSIVE)))
+        && isReplaceable()) {
+      transaction.change(transaction.catalog().with(filled), List.of());
+      return true;
+    }
+    transaction.locks().owner().releaseTo(mark);
+    return false;
+  }
+
+  @Override
+  public void close() {
+    if (load != null) {
+      load.close();
+    }
+    transaction.schema().presence().admitOthers();
+  }
+}

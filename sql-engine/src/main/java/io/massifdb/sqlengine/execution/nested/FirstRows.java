@@ -1,0 +1,61 @@
+package io.massifdb.sqlengine.execution.nested;
+
+import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.QueryBody;
+import io.massifdb.sqlfrontend.tree.QueryExpr;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Trees;
+
+/**
+ * Operators work on batches of rows. A query of which only the first rows are read, as by {@code
+ * SELECT INTO}, must not lock the others or call volatile functions for them.
+ */
+final class FirstRows {
+  private FirstRows() {}
+
+  /** With a LIMIT if further rows could have effects; else the statement itself. */
+  static ParsedStatement only(int rows, ParsedStatement parsed) {
+    if (!(parsed.statement() instanceof Statement.Query statement)
+        || statement.node().limit() != null
+        || !(statement.node().body() instanceof QueryBody.Select select)
+        || select.from().isEmpty()
+        || !Trees.any(statement.node(), FirstRows::mayHaveEffect)) {
+      return parsed;
+    }
+    QueryExpr query = statement.node();
+    QueryExpr limited =
+        new QueryExpr(
+            query.with(),
+            select,
+            query.order(),
+            query.offset(),
+            Expr.Literal.integer(rows, 0),
+            false,
+            query.locks());
+    // The text names its plan in the cache.
+    String head = "first " + rows + " of ";
+    return new ParsedStatement(
+        new Statement.Query(limited),
+        head + parsed.sql(),
+        parsed.offset() - head.length(),
+        parsed.parameterCount(),
+        parsed.notices(),
+        null,
+        parsed.ignored());
+  }
+
+  private static boolean mayHaveEffect(Node node) {
+    return switch (node) {
+      case QueryExpr query -> !query.locks().isEmpty();
+      case Expr.Call call ->
+          FunctionLibrary.isVolatile(call.simpleName())
+              || (!call.has(Expr.Call.Flag.BUILT_IN)
+                  && !call.has(Expr.Call.Flag.STAR)
+                  && FunctionLibrary.functions(call.simpleName()).isEmpty());
+      default -> false;
+    };
+  }
+}

@@ -1,0 +1,574 @@
+package io.massifdb.sqlengine.execution.plan;
+
+import io.massifdb.catalog.CatalogDependencies;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.execution.context.PartitionAccess;
+import io.massifdb.execution.flow.Flows;
+import io.massifdb.execution.operator.KnownValues;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.Technique;
+import io.massifdb.planner.peek.RunValues;
+import io.massifdb.planner.plan.OlderNodes;
+import io.massifdb.sqlengine.state.plancache.KeptPlan;
+import io.massifdb.sqlengine.state.plancache.PlanCache;
+import io.massifdb.sqlengine.state.plancache.PlanSource;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.state.plancache.RecordedVariables;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.plancache.Viewer;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.context.Variables;
+import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a text means in one session: the plan under its transaction's catalog, its search path and
+ * its settings, from the node's {@link PlanCache} if that has it. It also takes the locks of the
+ * plan, and plans again if the catalog changes meanwhile.
+ *
+ * <p>A method that is given the values of a run may return a plan that is right only for those. All
+ * others return generic plans, which are right for any values.
+ */
+public final class SessionPlans {
+  private static final String FORCE_GENERIC = "force_generic_plan";
+  private static final String FORCE_CUSTOM = "force_custom_plan";
+
+  private final SessionContext session;
+  private final StatementPlanner statementPlanner;
+  private final PlanCache planCache;
+  private final Flows flows;
+  private final ClusterSettings clusterSettings;
+  private final Clock clock;
+  private final SessionTransaction transaction;
+  private final Function<List<@Nullable Object>, EvaluationContext> evaluations;
+  private PlannerSettings limits = PlannerSettings.DEFAULT;
+  private long limitsVersion = -1;
+  private Variables variables = Variables.NONE;
+  private boolean takesLocks = true;
+
+  /** What the planner has looked up, while it runs and after it has failed. */
+  private @Nullable CatalogDependencies unfinished;
+
+  public SessionPlans(
+      SessionContext session,
+      StatementPlanner statementPlanner,
+      PlanCache planCache,
+      Flows flows,
+      ClusterSettings clusterSettings,
+      Clock clock,
+      SessionTransaction transaction,
+      Function<List<@Nullable Object>, EvaluationContext> evaluations) {
+    this.evaluations = evaluations;
+    this.session = session;
+    this.statementPlanner = statementPlanner;
+    this.planCache = planCache;
+    this.flows = flows;
+    this.clusterSettings = clusterSettings;
+    this.clock = clock;
+    this.transaction = transaction;
+  }
+
+  /**
+   * @param given types of parameters; null where the statement is to say which it is
+   */
+  public PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    return locked(() -> generic(parsed, key(parsed.sql(), given)));
+  }
+
+  private PlannedStatement generic(ParsedStatement parsed, PlanCache.Key key) {
+    CatalogSnapshot catalog = transaction.catalog();
+    return cached(key, catalog, () -> plan(parsed, catalog, key, RunValues.NONE));
+  }
+
+  /** The generic plan for one run, which locks no partition that its values prune. */
+  public PlannedStatement generic(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    return locked(() -> pruned(generic(parsed, key(parsed.sql(), given)), values));
+  }
+
+  /** The plan for one run with these values, which locks no partition that they prune. */
+  public PlannedStatement forRun(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    return locked(() -> pruned(forValues(parsed, given, values), values));
+  }
+
+  /** The same for a cursor, which locks all partitions of its plan. */
+  public PlannedStatement forCursor(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    return locked(() -> forValues(parsed, given, values));
+  }
+
+  private PlannedStatement forValues(
+      ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
+    PlanCache.Key key = key(parsed.sql(), given);
+    if (!sharesPlans()) {
+      return plan(parsed, transaction.catalog(), key, visibleValues(values));
+    }
+    PlannedStatement generic = generic(parsed, key);
+    return generic.variants().varies()
+        ? variant(generic, key, values, it -> plan(parsed, transaction.catalog(), key, it))
+        : generic;
+  }
+
+  /**
+   * Chooses among the plans of a statement as {@code plan_cache_mode} says.
+   *
+   * @param planner plans the statement for values
+   */
+  private PlannedStatement variant(
+      PlannedStatement generic,
+      PlanCache.Key key,
+      List<@Nullable Object> parameters,
+      Function<RunValues, PlannedStatement> planner) {
+    String mode = session.settings().get(SettingDefinition.PLAN_CACHE_MODE);
+    if (mode.equals(FORCE_GENERIC)) {
+      return generic;
+    }
+    RunValues values = RunValues.of(evaluations.apply(parameters));
+    PlannedStatement chosen =
+        mode.equals(FORCE_CUSTOM)
+            ? planner.apply(values)
+            : generic
+                .variants()
+                .choose(
+                    generic,
+                    transaction.catalog(),
+                    values,
+                    () -> planner.apply(values),
+                    () -> planCache.reweigh(key.of(generic)));
+    // A read-only transaction must refuse FOR UPDATE even if the values leave no row to lock.
+    return chosen.readOnly() == generic.readOnly() ? chosen : generic;
+  }
+
+  /** What the planner may know of a run with these parameters. */
+  public RunValues visibleValues(List<@Nullable Object> parameters) {
+    return session.settings().get(SettingDefinition.PLAN_CACHE_MODE).equals(FORCE_GENERIC)
+        ? RunValues.NONE
+        : RunValues.of(evaluations.apply(parameters));
+  }
+
+  private PlannedStatement pruned(PlannedStatement plan, List<@Nullable Object> values) {
+    return plan.locks().hasPartitions()
+        ? plan.with(plan.locks().pruned(() -> KnownValues.of(evaluations.apply(values))))
+        : plan;
+  }
+
+  /**
+   * Tells the types of a statement. The plan must not run, since it has not locked its partitions.
+   */
+  public PlannedStatement toPrepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    return locked(() -> {
+      PlannedStatement plan = generic(parsed, key(parsed.sql(), given));
+      return plan.with(plan.locks().withoutLeaves());
+    });
+  }
+
+  /** Of a statement that runs once: its errors have the positions of the whole text. */
+  public PlannedStatement once(ParsedStatement parsed) {
+    return locked(() -> {
+      CatalogSnapshot catalog = transaction.catalog();
+      PlanCache.Key key = key(parsed.sql(), List.of());
+      // Without parameters a plan relies on no fact, so it may serve as the generic one although
+      // its estimates know this session's settings. That saves a second planning.
+      PlannedStatement first =
+          cached(
+              key, catalog, () -> planTree(parsed, key, catalog, null, visibleValues(List.of())));
+      return first.variants().varies()
+          ? variant(first, key, List.of(), it -> planTree(parsed, key, catalog, null, it))
+          : first;
+    });
+  }
+
+  /** From the statement's tree. Its text only names it in the cache, and need not be SQL. */
+  public PlannedStatement ofTree(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    return locked(() -> {
+      CatalogSnapshot catalog = transaction.catalog();
+      PlanCache.Key key = key(parsed.sql(), given);
+      return cached(key, catalog, () -> planTree(parsed, key, catalog));
+    });
+  }
+
+  /** Plans until the catalog is the same before and after taking the locks. */
+  public PlannedStatement locked(Supplier<PlannedStatement> planner) {
+    while (true) {
+      PlannedStatement plan;
+      try {
+        unfinished = null;
+        plan = planner.get();
+      } catch (SqlException e) {
+        if (isOutdated(e)) {
+          continue;
+        }
+        throw e;
+      }
+      if (!takesLocks || transaction.locks().admit(plan)) {
+        return plan;
+      }
+    }
+  }
+
+  /** A running migration may be adding the column that is missing, so the error waits for it. */
+  private boolean isOutdated(SqlException error) {
+    CatalogDependencies lookedUp = unfinished;
+    return takesLocks
+        && lookedUp != null
+        && error.state().code().matches("(42|22)...")
+        && !transaction
+            .locks()
+            .admit(
+                lookedUp.tables().stream()
+                    .map(id -> LockName.object(id).in(LockMode.ACCESS_SHARE))
+                    .toList(),
+                true);
+  }
+
+  /** For plans that are only looked at, or whose turn has not come. */
+  public <T extends @Nullable Object> T withoutLocks(Supplier<T> work) {
+    boolean before = takesLocks;
+    takesLocks = false;
+    try {
+      return work.get();
+    } finally {
+      takesLocks = before;
+    }
+  }
+
+  private PlannedStatement cached(
+      PlanCache.Key key, CatalogSnapshot catalog, Supplier<PlannedStatement> planner) {
+    return sharesPlans() ? planCache.get(key, catalog, planner) : planner.get();
+  }
+
+  private boolean sharesPlans() {
+    return !transaction.schema().hasOwnSchemaChanges() && variables.equals(Variables.NONE);
+  }
+
+  /** Plans a prepared statement, whose result columns must be those of its preparation. */
+  public PlannedStatement of(PreparedStatement statement, ParsedStatement parsed) {
+    PlannedStatement plan = locked(() -> generic(parsed, key(parsed.sql(), statement.given())));
+    statement.requireSameResult(plan.columns());
+    return plan;
+  }
+
+  /** Of a statement of our own with parameters of these types. */
+  public PlannedStatement of(String sql, List<@Nullable SqlType> types) {
+    return of(
+        new ParsedStatement(SqlParser.parseOne(sql).statement(), sql, 0, types.size(), List.of()),
+        types);
+  }
+
+  /** Of a statement of our own that reads the rows; such plans are not kept. */
+  public PlannedStatement over(StoredRows rows, String sql) {
+    return locked(() ->
+        planTree(
+            SqlParser.parseOne(StoredText.resolved(sql)),
+            key(sql, List.of(), Viewer.SERVER),
+            transaction.catalog(),
+            rows,
+            RunValues.NONE));
+  }
+
+  /** Under a catalog that need not be the transaction's; such plans are not kept. */
+  public PlannedStatement under(CatalogSnapshot catalog, String sql) {
+    return under(catalog, sql, List.of());
+  }
+
+  public PlannedStatement under(
+      CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types) {
+    return plan(key(sql, types, Viewer.SERVER), catalog);
+  }
+
+  /** The same for a statement that holds a user's query, to which his policies apply. */
+  public PlannedStatement under(
+      CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types, Rights user) {
+    return plan(key(sql, types, Viewer.of(user, false)), catalog);
+  }
+
+  /** Of a statement of our own that keeps a constraint, and so must see all rows. */
+  public PlannedStatement withoutPolicies(String sql, List<@Nullable SqlType> types) {
+    // As in a stored definition, no operator on the session's search path can take over.
+    PlanCache.Key key = key(StoredText.resolved(sql), types, Viewer.SERVER);
+    return locked(() -> cached(key, transaction.catalog(), () -> plan(key, transaction.catalog())));
+  }
+
+  /** What is planned meanwhile may use these names. Such plans are not shared. */
+  public <T extends @Nullable Object> T naming(Variables names, Supplier<T> work) {
+    Variables before = variables;
+    variables = names;
+    try {
+      return work.get();
+    } finally {
+      variables = before;
+    }
+  }
+
+  /** Of a statement in a routine, which keeps it for as long as it {@link #isCurrent}. */
+  public KeptPlan keep(ParsedStatement parsed, List<@Nullable SqlType> types, Variables names) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(parsed.sql(), types);
+    PlannedStatement plan =
+        naming(names, () -> cached(key, catalog, () -> planTree(parsed, key, catalog)));
+    return new KeptPlan(
+        plan,
+        key,
+        session.user().current(),
+        !transaction.schema().hasOwnSchemaChanges(),
+        catalog,
+        session.settings().version());
+  }
+
+  /** The plan for one run of a statement in a routine, whose kept plan {@link #isCurrent}. */
+  public PlannedStatement forRun(
+      KeptPlan kept, ParsedStatement parsed, Variables names, List<@Nullable Object> values) {
+    PlannedStatement generic = kept.plan();
+    if (!generic.variants().varies()) {
+      return generic;
+    }
+    return variant(
+        generic,
+        kept.key,
+        values,
+        it ->
+            naming(
+                names,
+                () ->
+                    planTree(
+                        parsed,
+                        key(parsed.sql(), kept.key.parameterTypes()),
+                        transaction.catalog(),
+                        null,
+                        it)));
+  }
+
+  /** SECURITY DEFINER changes the role, and with it the policies, without changing a setting. */
+  public boolean isOfCurrentRole(KeptPlan kept) {
+    return kept.role.equals(session.user().current());
+  }
+
+  /** Whether catalog, search path, role, settings and statistics still give that plan. */
+  public boolean isCurrent(KeptPlan kept) {
+    if (!isOfCurrentRole(kept) || !kept.plan().statistics().areCurrent()) {
+      return false;
+    }
+    CatalogSnapshot catalog = transaction.catalog();
+    long settings = session.settings().version();
+    if (catalog == kept.catalog && settings == kept.settingsVersion) {
+      return true;
+    }
+    boolean holds =
+        catalog == kept.catalog
+            || (kept.committed
+                && !transaction.schema().hasOwnSchemaChanges()
+                && kept.plan().in(catalog) != null);
+    if (!holds
+        || !kept.key
+            .of(kept.plan())
+            .equals(key(kept.key.sql(), kept.key.parameterTypes()).of(kept.plan()))) {
+      return false;
+    }
+    kept.catalog = catalog;
+    kept.settingsVersion = settings;
+    return true;
+  }
+
+  /**
+   * Null when no text of the shape was planned yet. The plan has no locks until it is {@link
+   * #admitted}.
+   */
+  public @Nullable PlannedStatement ofShape(Fingerprint shape) {
+    return planCache.ofShape(key(shape), transaction.catalog());
+  }
+
+  /** Chooses the plan for one run and takes its locks. Null if the plan is outdated then. */
+  public @Nullable PlannedStatement admitted(
+      Fingerprint shape, PlannedStatement known, List<@Nullable Object> values) {
+    PlannedStatement chosen = known;
+    if (known.variants().varies()) {
+      PlanCache.Key key = key(shape);
+      chosen = variant(known, key, values, it -> plan(key, transaction.catalog(), it));
+    }
+    PlannedStatement plan = pruned(chosen, values);
+    return transaction.locks().admit(plan) ? plan : null;
+  }
+
+  /**
+   * @param plan of the text from which the shape was taken
+   */
+  public void learn(Fingerprint shape, PlannedStatement plan) {
+    CatalogSnapshot catalog = transaction.catalog();
+    PlanCache.Key key = key(shape);
+    planCache.learnShape(
+        key,
+        Each.map(shape.literals(), Fingerprint.Literal::text).hashCode(),
+        plan,
+        () -> plan(key, catalog));
+  }
+
+  private PlanCache.Key key(Fingerprint shape) {
+    return key(shape.text(), shape.types());
+  }
+
+  private PlanCache.Key key(String sql, List<@Nullable SqlType> given) {
+    return key(sql, given, Viewer.of(session.user().rights(), transaction.readsPast()));
+  }
+
+  private @Nullable Rights rightsOf(@Nullable Viewer viewer) {
+    if (viewer == null || viewer.equals(Viewer.SERVER)) {
+      return null;
+    }
+    Rights own = session.user().rights();
+    return own.user().equals(viewer.role())
+        ? own
+        : Rights.of(own.catalog(), viewer.role(), viewer.unrestricted()).in(session.databaseId());
+  }
+
+  private PlanCache.Key key(String sql, List<@Nullable SqlType> given, Viewer viewer) {
+    return new PlanCache.Key(
+        sql, session.databaseId(), session.searchPath().all(), given, limits(), viewer);
+  }
+
+  /** A type as the next statement will know it. */
+  public SqlType current(SqlType type) {
+    return type.user() == null && !type.isArray()
+        ? type
+        : CatalogTypes.current(type, transaction.schema()::upcoming);
+  }
+
+  public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
+    return statementPlanner.indexedLayout(table, catalog);
+  }
+
+  private PlannerSettings limits() {
+    SessionSettings settings = session.settings();
+    int machines = flows.machines();
+    if (limitsVersion != settings.version() || limits.machines() != machines) {
+      limits = limitsOf(settings, machines);
+      limitsVersion = settings.version();
+    }
+    return limits;
+  }
+
+  private static PlannerSettings limitsOf(SessionSettings settings, int machines) {
+    Set<Technique> forbidden = EnumSet.noneOf(Technique.class);
+    for (Technique technique : Technique.values()) {
+      if (!settings.get(technique.setting()).equals("on")) {
+        forbidden.add(technique);
+      }
+    }
+    return new PlannerSettings(
+        Integer.parseInt(settings.get("join_reorder_limit")),
+        Integer.parseInt(settings.get("flow_min_rows")),
+        Integer.parseInt(settings.get("shuffle_min_rows")),
+        machines,
+        forbidden);
+  }
+
+  private PlannedStatement plan(
+      ParsedStatement parsed, CatalogSnapshot catalog, PlanCache.Key key, RunValues values) {
+    try {
+      return plan(key, catalog, values);
+    } catch (SqlException e) {
+      // Positions count from the beginning of the whole text that the client sent.
+      throw e.position() > 0 ? e.withPosition(e.position() + parsed.offset()) : e;
+    }
+  }
+
+  private PlannedStatement plan(PlanCache.Key key, CatalogSnapshot catalog) {
+    return plan(key, catalog, RunValues.NONE);
+  }
+
+  private PlannedStatement plan(PlanCache.Key key, CatalogSnapshot catalog, RunValues values) {
+    return planTree(SqlParser.parseOne(key.sql()), key, catalog, null, values);
+  }
+
+  private PlannedStatement planTree(
+      ParsedStatement parsed, PlanCache.Key key, CatalogSnapshot catalog) {
+    return planTree(parsed, key, catalog, null, RunValues.NONE);
+  }
+
+  private PlannedStatement planTree(
+      ParsedStatement parsed,
+      PlanCache.Key key,
+      CatalogSnapshot catalog,
+      @Nullable StoredRows given,
+      RunValues values) {
+    CatalogDependencies dependencies = new CatalogDependencies();
+    unfinished = dependencies;
+    Variables names =
+        variables.equals(Variables.NONE) ? variables : new RecordedVariables(variables);
+    long started = clock.monotonicNanos();
+    ScopedValue.CallableOp<PlannedStatement, RuntimeException> planning =
+        () ->
+            statementPlanner.plan(
+                parsed,
+                catalog,
+                key.databaseId(),
+                key.searchPath(),
+                key.parameterTypes(),
+                key.settings(),
+                rightsOf(key.viewer()),
+                given,
+                names,
+                dependencies,
+                values);
+    PlannedStatement plan =
+        clusterSettings.isActive(FormatFeature.newest())
+            ? planning.call()
+            : OlderNodes.during(clusterSettings::isActive, planning);
+    unfinished = null;
+    if (names instanceof RecordedVariables recorded) {
+      recorded.endRecording();
+    }
+    long spent = clock.monotonicNanos() - started;
+    session.statement().planned(spent);
+    session.usage().planned(key.sql(), spent);
+    // DDL plans under catalogs that are half changed, and cannot do that again.
+    return plan.locks().hasPartitions()
+            && !transaction.schema().isInDdl()
+            && catalog == transaction.catalog()
+        ? plan.with(plan.locks().routingLate(new PlanSource(parsed, key, catalog, given, names)))
+        : plan;
+  }
+
+  PlannedStatement again(PlanSource source) {
+    return naming(
+        source.variables(),
+        () ->
+            planTree(
+                source.parsed(),
+                source.key(),
+                transaction.catalog(),
+                source.given(),
+                RunValues.NONE));
+  }
+
+  public PartitionAccess partitionsOf(PlannedStatement plan) {
+    return plan.locks().hasPartitions() || !plan.readOnly()
+        ? new LatePartitionLocks(plan, this, transaction)
+        : PartitionAccess.LOCKED;
+  }
+}

@@ -1,0 +1,81 @@
+package io.massifdb.sqlengine.execution.retry;
+
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.StatementRetryException;
+import io.massifdb.txnlayer.Transaction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a statement again on a new snapshot, with its locks in hand: as the first of its
+ * transaction, and at READ COMMITTED if the fate of a row is not known. The actions and AFTER
+ * triggers that follow it are statements of their own, and must run outside.
+ */
+public final class StatementRetries {
+  /**
+   * Then the whole transaction starts again. READ COMMITTED cannot, and needs no limit, since each
+   * try holds more of its locks.
+   */
+  private static final int RETRIES_MAX = 100;
+
+  private final SessionTransaction transaction;
+  private final Attempts attempts;
+
+  public StatementRetries(SessionTransaction transaction, Attempts attempts) {
+    this.transaction = transaction;
+    this.attempts = attempts;
+  }
+
+  /**
+   * @param canUndo whether {@code undo} can still take back what the caller has made of the rows
+   */
+  public <T extends @Nullable Object> T run(
+      Supplier<T> statement, BooleanSupplier canUndo, Runnable undo) {
+    long effects = transaction.nesting().nestedEffects();
+    Runnable restore = transaction.statementRestorer();
+    Transaction open = transaction.open();
+    for (int retries = 0; ; retries++) {
+      boolean allowed = retries < RETRIES_MAX || open.isolation() == IsolationLevel.READ_COMMITTED;
+      BooleanSupplier possible =
+          () ->
+              allowed && effects == transaction.nesting().nestedEffects() && canUndo.getAsBoolean();
+      try {
+        return open.<T>restartable(possible, statement);
+      } catch (StatementRetryException e) {
+        if (!possible.getAsBoolean()) {
+          throw e;
+        }
+        attempts.retried(e);
+        undo.run();
+        open.restartStatement();
+        restore.run();
+      }
+    }
+  }
+
+  /** As {@link #run}, for a cursor that is read to its end. The caller closes it. */
+  public ResultCursor drained(
+      Supplier<ResultCursor> opener, Consumer<Batch> sink, BooleanSupplier canUndo, Runnable undo) {
+    return run(
+        () -> {
+          ResultCursor cursor = opener.get();
+          try {
+            for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+              sink.accept(batch);
+            }
+            return cursor;
+          } catch (RuntimeException | Error e) {
+            try (cursor) {
+              throw e;
+            }
+          }
+        },
+        canUndo,
+        undo);
+  }
+}

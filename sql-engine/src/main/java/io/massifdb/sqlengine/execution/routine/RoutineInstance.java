@@ -1,0 +1,43 @@
+package io.massifdb.sqlengine.execution.routine;
+
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A routine with the types that a call gives to its polymorphic parameters.
+///
+/// @param parameterTypes of all its parameters, outputs included
+/// @param result of one row; a record has its fields if outputs or the call name them
+public record RoutineInstance(
+    RoutineDescriptor routine, List<SqlType> parameterTypes, SqlType result) {
+  public RoutineInstance {
+    parameterTypes = List.copyOf(parameterTypes);
+  }
+
+  /// With the types as they are declared.
+  public static RoutineInstance of(RoutineDescriptor routine) {
+    return new RoutineInstance(
+        routine, Each.map(routine.parameters(), RoutineParameter::type), routine.result());
+  }
+
+  /// The collation of the call's arguments; null for the default one.
+  public @Nullable Collation collation() {
+    return Derivation.of(inputTypes(), false);
+  }
+
+  public List<SqlType> inputTypes() {
+    List<SqlType> types = new ArrayList<>();
+    for (int i = 0; i < parameterTypes.size(); i++) {
+      if (routine.parameters().get(i).mode().isInput()) {
+        types.add(parameterTypes.get(i));
+      }
+    }
+    return types;
+  }
+}

@@ -1,5 +1,0 @@
-/** EXPLAIN: checks the options, plans the statement, and runs it for ANALYZE. */
-@NullMarked
-package io.massifdb.sqlengine.explain;
-
-import org.jspecify.annotations.NullMarked;

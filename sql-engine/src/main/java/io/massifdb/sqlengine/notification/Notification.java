@@ -1,6 +1,0 @@
-package io.massifdb.sqlengine.notification;
-
-/**
- * @param processId of the session that sent it
- */
-public record Notification(int processId, String channel, String payload) {}

@@ -1,5 +1,0 @@
-/** The positions of sequences and the hidden row ids, shared by all nodes. */
-@NullMarked
-package io.massifdb.sqlengine.sequence;
-
-import org.jspecify.annotations.NullMarked;

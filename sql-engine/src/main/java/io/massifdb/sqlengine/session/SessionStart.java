@@ -1,0 +1,119 @@
+package io.massifdb.sqlengine.session;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.expression.ignored.IgnoredOptions;
+import io.massifdb.expression.ignored.PostgresSetting;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
+import io.massifdb.sqlengine.transaction.user.SessionUser;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The settings that a session begins with: defaults of its database and role, then what the
+ * start-up message says. The role comes last, when it is known who the user is.
+ */
+public final class SessionStart {
+  private static final Logger LOG = LoggerFactory.getLogger(SessionStart.class);
+
+  private final SessionSettings settings;
+  private final Map<String, String> defaults;
+  private final Map<String, String> parameters;
+  private final List<IgnoredNotice> notices = new ArrayList<>();
+
+  /**
+   * @param parameters of the start-up message
+   */
+  public SessionStart(
+      SessionSettings settings, Map<String, String> defaults, Map<String, String> parameters) {
+    this.settings = settings;
+    this.defaults = defaults;
+    this.parameters = parameters;
+  }
+
+  public void settings() {
+    defaults.forEach(this::applyDefault);
+    parameters.forEach((name, value) -> {
+      switch (name) {
+        case "user", "database", "replication" -> {}
+        case "options" ->
+            StartupOptions.parse(
+                    value, word -> notices.add(Ignored.UNKNOWN_OPTION.of("start-up option", word)))
+                .forEach(this::applyRequested);
+        default -> applyRequested(name, value);
+      }
+    });
+  }
+
+  /** About what the client asked for in vain. */
+  public List<IgnoredNotice> notices() {
+    return List.copyOf(notices);
+  }
+
+  private void applyRequested(String name, String value) {
+    if (SettingDefinition.find(name) == null && !name.contains(".")) {
+      notices.add(Ignored.UNKNOWN_OPTION.of("start-up parameter", name));
+    }
+    if (!settings.maySet(name)) {
+      notices.add(Ignored.SUPERUSER_SETTING.of("start-up parameter", name));
+      return;
+    }
+    try {
+      if (!settings.get("is_superuser").equals("on")) {
+        PostgresSetting.requireNoReplicaRole(name, value);
+      }
+      apply(name, value);
+      IgnoredOptions.setting(name, value).ifPresent(notices::add);
+    } catch (SqlException e) {
+      // Clients of earlier releases could log in with any value of these.
+      if (PostgresSetting.find(name) == null
+          && !name.equalsIgnoreCase(SettingDefinition.TRACE_PARENT)) {
+        throw e;
+      }
+      notices.add(Ignored.UNSUPPORTED_VALUE.of("start-up parameter", name));
+    }
+  }
+
+  /** What was a value when it was set may be none any more: nobody is kept out by that. */
+  private void applyDefault(String name, String value) {
+    try {
+      apply(name, value);
+    } catch (SqlException e) {
+      LOG.warn("default of {} is passed over: {}", name, e.getMessage());
+      notices.add(Ignored.UNSUPPORTED_VALUE.of("default of parameter", name));
+    }
+  }
+
+  private void apply(String name, String value) {
+    if (!SettingDefinition.namesUser(name)) {
+      settings.startWith(name, value);
+    }
+  }
+
+  /** A role that the client asks for must be granted; a default one keeps nobody out. */
+  public void role(SessionUser user) {
+    Map<String, String> given = new LinkedHashMap<>(parameters);
+    given.putAll(StartupOptions.parse(given.getOrDefault("options", "")));
+    defaults.forEach((name, value) -> {
+      if (SettingDefinition.namesUser(name) && !given.containsKey(name)) {
+        try {
+          user.set(name, value, false);
+        } catch (SqlException _) {
+          notices.add(Ignored.DEFAULT_ROLE.of("default " + name, value));
+        }
+      }
+    });
+    given.forEach((name, value) -> {
+      if (SettingDefinition.namesUser(name)) {
+        user.set(name, value, false);
+      }
+    });
+    settings.transactionEnded(true);
+  }
+}

@@ -1,0 +1,65 @@
+package io.massifdb.sqlengine.session;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The start-up parameter {@code options}: {@code -c name=value} and {@code --name=value}; blanks
+ * after a backslash.
+ */
+public final class StartupOptions {
+  private StartupOptions() {}
+
+  public static Map<String, String> parse(String text) {
+    return parse(text, _ -> {});
+  }
+
+  /** {@code unknown} gets the words that set nothing. */
+  static Map<String, String> parse(String text, Consumer<String> unknown) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    List<String> words = words(text);
+    for (int i = 0; i < words.size(); i++) {
+      String word = words.get(i);
+      String assignment = "";
+      if (word.equals("-c") && i + 1 < words.size()) {
+        assignment = words.get(++i);
+      } else if (word.startsWith("-c")) {
+        assignment = word.substring(2);
+      } else if (word.startsWith("--")) {
+        assignment = word.substring(2).replace('-', '_');
+      }
+      int equals = assignment.indexOf('=');
+      if (equals > 0) {
+        settings.put(assignment.substring(0, equals), assignment.substring(equals + 1));
+      } else {
+        unknown.accept(words.get(i));
+      }
+    }
+    return settings;
+  }
+
+  private static List<String> words(String text) {
+    List<String> words = new ArrayList<>();
+    StringBuilder word = new StringBuilder();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == '\\' && i + 1 < text.length()) {
+        word.append(text.charAt(++i));
+      } else if (Character.isWhitespace(c)) {
+        if (!word.isEmpty()) {
+          words.add(word.toString());
+          word.setLength(0);
+        }
+      } else {
+        word.append(c);
+      }
+    }
+    if (!word.isEmpty()) {
+      words.add(word.toString());
+    }
+    return words;
+  }
+}

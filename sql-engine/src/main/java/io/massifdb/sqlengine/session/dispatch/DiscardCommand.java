@@ -1,0 +1,75 @@
+package io.massifdb.sqlengine.session.dispatch;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlengine.execution.portal.Portals;
+import io.massifdb.sqlengine.session.resources.SessionResources;
+import io.massifdb.sqlengine.statement.commit.SessionCommit;
+import io.massifdb.sqlengine.statement.ddl.TemporaryTables;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import java.util.Locale;
+import java.util.Map;
+
+/** DISCARD: returns a session, or a part of it, to its state at the start. */
+public final class DiscardCommand {
+  private final SessionContext session;
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final SessionResources resources;
+  private final Map<String, PreparedStatement> statements;
+  private final Portals portals;
+  private final SessionCommit commit;
+  private final TemporaryTables temporary;
+
+  public DiscardCommand(
+      SessionContext session,
+      ResultSink results,
+      SessionTransaction transaction,
+      SessionResources resources,
+      Map<String, PreparedStatement> statements,
+      Portals portals,
+      SessionCommit commit,
+      TemporaryTables temporary) {
+    this.session = session;
+    this.results = results;
+    this.transaction = transaction;
+    this.resources = resources;
+    this.statements = statements;
+    this.portals = portals;
+    this.commit = commit;
+    this.temporary = temporary;
+  }
+
+  void run(String what) {
+    if (what.equals("all")) {
+      if (transaction.inBlock()) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD ALL cannot run inside a transaction block");
+      }
+      transaction.ensure();
+      portals.closeAll();
+      statements.clear();
+      session.settings().resetAll();
+      session.user().setSession(null, false);
+      resources.advisoryLocks().unlockAll();
+      resources.notifications().unlistenAll();
+    }
+    if (what.equals("all") || what.equals("sequences")) {
+      resources.sequences().discard();
+    }
+    if (what.equals("all") || what.equals("temp") || what.equals("temporary")) {
+      if (transaction.inBlock()) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION, "DISCARD TEMP cannot run inside a transaction block");
+      }
+      if (transaction.status() == SessionTransaction.Status.IMPLICIT) {
+        commit.commit();
+      }
+      temporary.drop();
+    }
+    results.commandComplete("DISCARD " + what.toUpperCase(Locale.ROOT));
+  }
+}

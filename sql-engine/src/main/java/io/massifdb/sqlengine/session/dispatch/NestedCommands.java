@@ -1,0 +1,76 @@
+package io.massifdb.sqlengine.session.dispatch;
+
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.OwnerWork;
+import io.massifdb.sqlengine.execution.nested.NestedStatements;
+import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.execution.portal.Portals;
+import io.massifdb.sqlengine.execution.retry.RetryUndo;
+import io.massifdb.sqlengine.statement.commit.SessionCommit;
+import io.massifdb.sqlengine.statement.cursor.CursorCommands;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.user.SessionUser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the commands and the DDL of routines as those of the client are run. */
+public record NestedCommands(
+    StatementRunner runner,
+    SessionTransaction transaction,
+    SessionCommit sessionCommit,
+    CursorCommands cursors,
+    Portals portals,
+    RetryUndo round,
+    ResultSink results,
+    SessionUser user)
+    implements NestedStatements.Commands {
+  @Override
+  public void run(ParsedStatement parsed, Arguments arguments) {
+    String lasting = user.isRestricted() ? lastingEffect(parsed.statement()) : null;
+    if (lasting != null) {
+      throw OwnerWork.refused(lasting);
+    }
+    if (parsed.statement() instanceof Statement.Prepare
+        || parsed.statement() instanceof Statement.Deallocate) {
+      round.giveUp();
+      transaction.nesting().neverRepeat(); // a rollback would not take it back
+    }
+    runner.runCommand(parsed, arguments, true);
+  }
+
+  /// How the statement changes the session beyond its own end; null if it does not.
+  private static @Nullable String lastingEffect(Statement statement) {
+    return switch (statement) {
+      case Statement.Prepare _ -> "execute PREPARE";
+      case Statement.Deallocate _ -> "execute DEALLOCATE";
+      case Statement.Discard _ -> "execute DISCARD";
+      case Statement.CloseCursor _ -> "execute CLOSE";
+      case Statement.Listen _ -> "execute LISTEN";
+      case Statement.Unlisten _ -> "execute UNLISTEN";
+      case Statement.DeclareCursor cursor when cursor.hold() -> "create a cursor WITH HOLD";
+      default -> null;
+    };
+  }
+
+  @Override
+  public void endTransaction(boolean commit, boolean chain) {
+    Statement.TransactionModes modes = transaction.modes();
+    try {
+      if (commit) {
+        cursors.holdAll();
+        portals.closeCursors();
+        sessionCommit.commit();
+        results.release(); // no retry can take its notices back any more
+      } else {
+        portals.closeCursors();
+        transaction.rollback();
+      }
+    } finally {
+      transaction.ensure();
+    }
+    if (chain) {
+      transaction.setModes(modes);
+    }
+  }
+}

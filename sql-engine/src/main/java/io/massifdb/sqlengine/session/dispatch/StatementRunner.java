@@ -1,0 +1,144 @@
+package io.massifdb.sqlengine.session.dispatch;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.datetime.IntervalParser;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.PortalRunner;
+import io.massifdb.sqlengine.execution.TransactionOpener;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlengine.execution.plan.SessionPlans;
+import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.execution.portal.Portal;
+import io.massifdb.sqlengine.state.StatementKinds;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.statement.ddl.DdlRunner;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one statement in the session's transaction. It hands queries and DML to {@link
+ * PortalRunner}, DDL to {@link DdlRunner} and all else to {@link CommandRunner}.
+ */
+public final class StatementRunner {
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final TransactionOpener opener;
+  private final PlanExecutor executor;
+  private final PortalRunner portalRunner;
+  private final DdlRunner ddl;
+  private final CommandRunner commands;
+  private final SessionPlans plans;
+
+  public StatementRunner(
+      ResultSink results,
+      SessionTransaction transaction,
+      TransactionOpener opener,
+      PlanExecutor executor,
+      PortalRunner portalRunner,
+      DdlRunner ddl,
+      CommandRunner commands) {
+    this.results = results;
+    this.transaction = transaction;
+    this.opener = opener;
+    this.executor = executor;
+    this.portalRunner = portalRunner;
+    this.ddl = ddl;
+    this.commands = commands;
+    this.plans = executor.plans();
+  }
+
+  /** A statement of a simple query: describes its rows itself, always in text. */
+  public void runSimple(ParsedStatement parsed) {
+    if (!StatementKinds.isPlanned(parsed.statement())) {
+      runCommand(parsed, Arguments.NONE, true);
+      return;
+    }
+    opener.begin(parsed);
+    portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
+  }
+
+  /**
+   * One statement over rows of a simple query: by the plan of its shape, neither parsed nor
+   * planned, or else the ordinary way, from which the shape is learnt.
+   */
+  public void runShape(String sql, Fingerprint shape) {
+    transaction.ensure();
+    if (transaction.schema().hasOwnSchemaChanges()) {
+      ParsedStatement parsed = SqlParser.parseOne(sql);
+      portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
+      return;
+    }
+    PlannedStatement known = plans.ofShape(shape);
+    List<@Nullable Object> values = known == null ? null : values(shape, known.parameterTypes());
+    if (known != null && values != null) {
+      known = plans.admitted(shape, known, values);
+    }
+    if (known != null && values != null) {
+      portalRunner.runAtOnce(
+          new PreparedStatement(sql, null, shape.types(), known.parameterTypes()), known, values);
+      return;
+    }
+    ParsedStatement parsed = SqlParser.parseOne(sql);
+    PlannedStatement plan = plans.once(parsed);
+    plans.learn(shape, plan);
+    portalRunner.runAtOnce(prepared(parsed), plan, List.of());
+  }
+
+  private static PreparedStatement prepared(ParsedStatement parsed) {
+    return new PreparedStatement(parsed.sql(), parsed, List.of(), List.of());
+  }
+
+  /** Null when one is not of its type: the error, with its position, is the parser's to find. */
+  private @Nullable List<@Nullable Object> values(Fingerprint shape, List<SqlType> types) {
+    EvaluationContext evaluation = executor.evaluation(List.of());
+    List<@Nullable Object> values = new ArrayList<>(types.size());
+    try {
+      for (int i = 0; i < types.size(); i++) {
+        String text = shape.literals().get(i).text();
+        if (types.get(i).kind() == TypeKind.INTERVAL
+            && IntervalParser.dependsOnFields(text, evaluation.textStyle().intervals())) {
+          // A literal is read with the fields of its column, which a parameter's type lacks.
+          return null;
+        }
+        values.add(TextParser.parse(text, types.get(i), evaluation));
+      }
+      return values;
+    } catch (SqlException _) {
+      return null;
+    }
+  }
+
+  /** A portal, from its beginning or from where it stopped. */
+  public void runPortal(Portal portal, ParsedStatement parsed, int maxRows) {
+    if (portal.isFinished()) {
+      // As PostgreSQL: a finished portal gives no more rows.
+      results.commandComplete("SELECT 0");
+      return;
+    }
+    if (!StatementKinds.isPlanned(parsed.statement())) {
+      runCommand(parsed, portal.arguments(), false);
+      portal.finish();
+      return;
+    }
+    portalRunner.run(portal, parsed, maxRows);
+  }
+
+  void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
+    boolean isDdl = StatementKinds.isDdl(parsed.statement());
+    Runnable body =
+        isDdl
+            ? () -> ddl.run(parsed, arguments)
+            : () -> commands.run(parsed, arguments, describeRows);
+    transaction.audit().run(parsed, isDdl, body);
+  }
+}

@@ -1,0 +1,282 @@
+package io.massifdb.sqlengine.session.protocol;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.Upcoming;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlengine.execution.portal.Portal;
+import io.massifdb.sqlengine.execution.portal.Portals;
+import io.massifdb.sqlengine.execution.retry.RetryUndo;
+import io.massifdb.sqlengine.session.dispatch.StatementRunner;
+import io.massifdb.sqlengine.session.resources.SessionState;
+import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
+import io.massifdb.sqlengine.statement.prepared.StatementDescriber;
+import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The extended query protocol: Parse, Bind, Describe and Execute on statements and portals. */
+public final class ExtendedQueries {
+  private static final long NOWHERE = -1;
+
+  private final Clock clock;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final StatementRunner runner;
+  private final StatementPreparer preparer;
+  private final StatementDescriber describer;
+  private final PlanExecutor executor;
+  private final StatementLifecycle lifecycle;
+  private final CopySubprotocol copy;
+  private final RetryUndo round;
+  private final Map<String, PreparedStatement> statements;
+  private final Portals portals;
+  private final SessionState state;
+  private final PostponedInserts inserts;
+  private final LookAhead lookAhead;
+  private final Pipeline pipeline;
+
+  /** Where the answers of a statement begin that may have left its unique keys to the commit. */
+  private long uncheckedFrom = NOWHERE;
+
+  public ExtendedQueries(
+      Clock clock,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      StatementRunner runner,
+      StatementPreparer preparer,
+      StatementDescriber describer,
+      PlanExecutor executor,
+      StatementLifecycle lifecycle,
+      CopySubprotocol copy,
+      RetryUndo round,
+      Map<String, PreparedStatement> statements,
+      Portals portals,
+      SessionState state) {
+
+    this.clock = clock;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.runner = runner;
+    this.preparer = preparer;
+    this.describer = describer;
+    this.executor = executor;
+    this.lifecycle = lifecycle;
+    this.copy = copy;
+    this.round = round;
+    this.statements = statements;
+    this.portals = portals;
+    this.state = state;
+    this.inserts = new PostponedInserts(writer, transaction, executor, lifecycle, statements);
+    this.lookAhead =
+        new LookAhead(writer, transaction, executor, statements, preparer::prepareAhead);
+    this.pipeline = new Pipeline(transaction, executor, inserts, lookAhead);
+  }
+
+  public void parse(FrontendMessage.Parse message) {
+    if (!message.name().isEmpty() && statements.containsKey(message.name())) {
+      throw new SqlException(
+          SqlState.DUPLICATE_PREPARED_STATEMENT,
+          "prepared statement \"" + message.name() + "\" already exists");
+    }
+    round.aboutToReplace(message.name());
+    lifecycle.textArrives(message.sql());
+    statements.put(
+        message.name(),
+        lifecycle.stoppable(
+            message.sql(),
+            () ->
+                preparer
+                    .prepare(message.sql(), message.parameterOids())
+                    .parsedFrom(message.sql())));
+    state.prepared(message.name(), message.sql(), false);
+  }
+
+  public void bind(FrontendMessage.Bind message) {
+    PreparedStatement statement = statement(message.statement()).withCurrentTypes(executor.plans());
+    List<SqlType> types = statement.parameterTypes();
+    if (message.parameters().size() != types.size()) {
+      throw new SqlException(
+          SqlState.PROTOCOL_VIOLATION,
+          "bind message supplies %d parameters, but prepared statement \"%s\" requires %d"
+              .formatted(message.parameters().size(), message.statement(), types.size()));
+    }
+    if (!message.portal().isEmpty() && portals.find(message.portal()) != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_CURSOR, "cursor \"" + message.portal() + "\" already exists");
+    }
+    portals.close(message.portal());
+    EvaluationContext evaluation = executor.evaluation(List.of());
+    List<@Nullable Object> values =
+        ParameterDecoder.decoded(
+            message.parameters(), message.parameterFormats(), types, writer.encoding(), evaluation);
+    portals.put(
+        message.portal(),
+        new Portal(statement, values, message.resultFormats())
+            .createdAt(clock.wallMillis() * 1000)
+            .boundFrom(message.parameters()));
+  }
+
+  private PreparedStatement statement(String name) {
+    PreparedStatement statement = statements.get(name);
+    if (statement == null) {
+      throw new SqlException(
+          SqlState.INVALID_SQL_STATEMENT_NAME,
+          name.isEmpty()
+              ? "unnamed prepared statement does not exist"
+              : "prepared statement \"" + name + "\" does not exist");
+    }
+    return statement;
+  }
+
+  private Portal portal(String name) {
+    Portal portal = portals.find(name);
+    if (portal == null) {
+      throw new SqlException(
+          SqlState.INVALID_CURSOR_NAME, "portal \"" + name + "\" does not exist");
+    }
+    return portal;
+  }
+
+  public void describeStatement(String name) {
+    PreparedStatement statement = statement(name);
+    writer.parameterDescription(
+        statement.parameterTypes().stream().mapToInt(SqlType::oid).toArray());
+    describe(statement, new short[0]);
+  }
+
+  public void describePortal(String name) {
+    Portal portal = portal(name);
+    describe(portal.statement(), portal.resultFormats());
+  }
+
+  private void describe(PreparedStatement statement, short[] formats) {
+    ParsedStatement parsed = statement.parsed();
+    if (parsed != null && !givesRows(parsed.statement())) {
+      writer.noData(); // PgJDBC asks for each statement of a batch; the plan is not needed
+      return;
+    }
+    var _ =
+        lifecycle.stoppable(
+            statement.sql(),
+            () -> {
+              describer.describe(statement, formats);
+              return statement;
+            });
+  }
+
+  public void execute(FrontendMessage.Execute message, Upcoming upcoming) {
+    Portal portal = portal(message.portal());
+    ParsedStatement parsed = portal.statement().parsed();
+    if (parsed == null) {
+      writer.emptyQueryResponse();
+      return;
+    }
+    int maxRows = givesRows(parsed.statement()) ? message.maxRows() : 0;
+    boolean pipelined = Pipeline.mayTakePart(portal, parsed, maxRows);
+    if (!pipelined) {
+      lookAhead.end();
+    }
+    if (!pipelined || !(parsed.statement() instanceof Statement.Insert) || inserts.isFull()) {
+      inserts.settle();
+    }
+    if (portal.heldColumns() != null) {
+      round.giveUp();
+    }
+    boolean alone =
+        upcoming.isSyncNext()
+            && maxRows == 0
+            && portal.cursor() == null
+            && transaction.status() == SessionTransaction.Status.IDLE;
+    boolean last = pipelined && !alone && upcoming.isSyncNext() && !transaction.inBlock();
+    uncheckedFrom =
+        last && !(parsed.statement() instanceof Statement.Query) ? writer.mark() : NOWHERE;
+    lifecycle.textArrives(portal.statement().message());
+    lifecycle.admit(parsed.statement());
+    if (parsed.statement() instanceof Statement.Copy from && from.from()) {
+      copy.begin(parsed, from, true);
+      portal.finish();
+      return;
+    }
+    if (pipelined && parsed.statement() instanceof Statement.Insert && upcoming.isStatementNext()) {
+      lifecycle.repeats(() -> Repetitions.of(portal.statement().sql(), statements, upcoming));
+    }
+    lifecycle.attempt(
+        parsed.sql(),
+        alone,
+        portal.cursor() != null,
+        again -> {
+          ParsedStatement fresh = again ? SqlParser.parseOne(parsed.sql()) : parsed;
+          parsed.ignored().forEach(writer::ignored);
+          if (pipelined && !alone) {
+            pipeline.run(portal, fresh, upcoming, () -> runner.runPortal(portal, fresh, 0));
+          } else {
+            runner.runPortal(portal, fresh, maxRows);
+          }
+        });
+  }
+
+  public boolean isUnsettled() {
+    return !inserts.isEmpty();
+  }
+
+  public void settle() {
+    inserts.settle();
+  }
+
+  /**
+   * Ends the pipeline.
+   *
+   * @param commit ends the implicit transaction, if one is open
+   */
+  public void sync(Runnable commit) {
+    lookAhead.end();
+    long mark = inserts.isEmpty() ? uncheckedFrom : NOWHERE;
+    uncheckedFrom = NOWHERE;
+    try {
+      inserts.settleAndCommit(commit);
+    } catch (SqlException e) {
+      if (e.state().equals(SqlState.UNIQUE_VIOLATION)) {
+        var _ = writer.rewind(mark);
+      }
+      throw e;
+    }
+  }
+
+  /** An error has ended the pipeline. */
+  public void failed() {
+    uncheckedFrom = NOWHERE;
+    inserts.discard();
+    lookAhead.end();
+  }
+
+  /** The answers of the round were taken back. */
+  public void undoRound() {
+    inserts.forget();
+    lookAhead.end();
+  }
+
+  /**
+   * A change without RETURNING runs to its end whatever the limit of rows, as in PostgreSQL; PgJDBC
+   * sends a limit of one with every executeUpdate.
+   */
+  private static boolean givesRows(Statement statement) {
+    return !(statement instanceof Statement.Change change && change.returning().isEmpty());
+  }
+
+  public void closeStatement(String name) {
+    round.aboutToReplace(name);
+    statements.remove(name);
+  }
+}

@@ -1,0 +1,206 @@
+package io.massifdb.sqlengine.session.protocol;
+
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.execution.write.fastpath.PipelinedPlans;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.Upcoming;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlengine.execution.portal.Portal;
+import io.massifdb.sqlengine.state.StatementKinds;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the statements by key that wait in the input behind the running one, and has the
+ * transaction read all their keys in one round. Each then runs as it would alone.
+ *
+ * <p>At READ COMMITTED they share a snapshot. It is drawn after the client sent them, so it holds
+ * every commit that the client can know of.
+ */
+final class LookAhead {
+  private static final int KEYS_MAX = 256;
+
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+  private final Map<String, PreparedStatement> statements;
+  private final Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer;
+
+  /** Halved when a lock was in the way, so that a busy row is not asked for again and again. */
+  private int keysMax = KEYS_MAX;
+
+  private @Nullable Transaction reader;
+  private int covered;
+  private long catalogVersion;
+
+  /**
+   * @param preparer prepares without any effect; gives null if the statement is no query or DML
+   */
+  LookAhead(
+      ResultSink results,
+      SessionTransaction transaction,
+      PlanExecutor executor,
+      Map<String, PreparedStatement> statements,
+      Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer) {
+    this.results = results;
+    this.transaction = transaction;
+    this.executor = executor;
+    this.statements = statements;
+    this.preparer = preparer;
+  }
+
+  /** Whether the keys of the statement that is about to run have been read. */
+  boolean coversNext() {
+    if (reader == null) {
+      return false;
+    }
+    // Rows must not be older than their descriptors.
+    if (covered > 0 && transaction.catalog().version() == catalogVersion) {
+      if (reader.keepReadAhead()) {
+        covered--;
+        return true;
+      }
+      keysMax /= 2;
+    }
+    end();
+    return false;
+  }
+
+  /** Reads the keys of the statement that is about to run, and of those that follow it. */
+  void begin(Portal portal, PlannedStatement plan, Upcoming upcoming) {
+    List<KeyRead> reads = new ArrayList<>();
+    if (!addReads(plan, portal.parameters(), reads)) {
+      return;
+    }
+    int following =
+        executor.plans().withoutLocks(() -> addFollowing(plan, upcoming.messages(), reads));
+    if (following == 0) {
+      keysMax = Math.min(KEYS_MAX, keysMax + 1);
+      return;
+    }
+    Transaction open = executor.beginStatement(plan);
+    reader = open;
+    catalogVersion = transaction.catalog().version();
+    if (open.readAhead(reads) && open.keepReadAhead()) {
+      covered = following;
+      keysMax = Math.min(KEYS_MAX, 2 * keysMax);
+    } else {
+      keysMax = Math.min(keysMax, reads.size()) / 2;
+    }
+  }
+
+  /** Gives back what was locked for statements that have not run. */
+  void end() {
+    if (reader != null) {
+      reader.endReadAhead();
+    }
+    reader = null;
+    covered = 0;
+  }
+
+  /** Returns the number of statements. */
+  private int addFollowing(
+      PlannedStatement first, Supplier<@Nullable FrontendMessage> messages, List<KeyRead> reads) {
+    int count = 0;
+    PreparedStatement unnamed = statements.get("");
+    FrontendMessage.Bind bound = null;
+    PreparedStatement statement = null;
+    try {
+      while (reads.size() < keysMax && count < keysMax) {
+        switch (messages.get()) {
+          case FrontendMessage.Parse parse when parse.name().isEmpty() ->
+              unnamed = preparer.apply(parse);
+          case FrontendMessage.Bind bind when bind.portal().isEmpty() -> {
+            bound = bind;
+            statement = bind.statement().isEmpty() ? unnamed : statements.get(bind.statement());
+          }
+          case FrontendMessage.Describe _ -> {}
+          case FrontendMessage.Execute execute when execute.portal().isEmpty() -> {
+            if (bound == null
+                || statement == null
+                || !addReads(first, statement, bound, execute, reads)) {
+              return count;
+            }
+            bound = null;
+            count++;
+          }
+          case null, default -> {
+            return count;
+          }
+        }
+      }
+    } catch (SqlException | StackOverflowError _) {
+      // Raised again when it is that statement's turn.
+    }
+    return count;
+  }
+
+  private boolean addReads(
+      PlannedStatement first,
+      PreparedStatement statement,
+      FrontendMessage.Bind bind,
+      FrontendMessage.Execute execute,
+      List<KeyRead> reads) {
+    ParsedStatement parsed = statement.parsed();
+    if (parsed == null
+        || parsed.asOf() != null
+        || !StatementKinds.isPlanned(parsed.statement())
+        || bind.parameters().size() != statement.parameterTypes().size()) {
+      return false;
+    }
+    PlannedStatement plan = executor.plans().of(statement, parsed);
+    // Another table may be locked, and no row lock taken ahead may be held while waiting for that.
+    boolean locks = !first.readOnly() || !plan.readOnly();
+    if ((locks && !Each.all(plan.locks().tables(), it -> isCovered(it, first)))
+        || (execute.maxRows() != 0 && plan.givesRows())) {
+      return false;
+    }
+    return addReads(
+        plan,
+        ParameterDecoder.decoded(
+            bind.parameters(),
+            bind.parameterFormats(),
+            statement.withCurrentTypes(executor.plans()).parameterTypes(),
+            results.encoding(),
+            executor.evaluation(List.of())),
+        reads);
+  }
+
+  private boolean addReads(
+      PlannedStatement plan, List<@Nullable Object> parameters, List<KeyRead> reads) {
+    if (!PipelinedPlans.hasKnownKeys(plan.plan())
+        || plan.writesRowByRow()
+        || (!plan.readOnly() && transaction.isReadOnly())) {
+      return false;
+    }
+    List<KeyRead> own = new ArrayList<>(1);
+    try {
+      executor.requireRights(plan);
+      PipelinedPlans.addReads(plan.plan(), executor.evaluation(parameters), own);
+    } catch (SqlException _) {
+      return false; // raised again when the statement runs
+    }
+    if (reads.size() + own.size() > KEYS_MAX) {
+      return false;
+    }
+    reads.addAll(own);
+    return true;
+  }
+
+  private static boolean isCovered(LockRequest lock, PlannedStatement first) {
+    return Each.any(first.locks().tables(), it -> it.name().equals(lock.name()));
+  }
+}

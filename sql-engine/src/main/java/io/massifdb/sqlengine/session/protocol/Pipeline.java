@@ -1,0 +1,77 @@
+package io.massifdb.sqlengine.session.protocol;
+
+import io.massifdb.execution.write.fastpath.PipelinedPlans;
+import io.massifdb.pgwire.Upcoming;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.portal.Portal;
+import io.massifdb.sqlengine.state.StatementKinds;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the statements that a client sends in one go share round trips: plain INSERTs through {@link
+ * PostponedInserts}, statements by key through {@link LookAhead}.
+ */
+final class Pipeline {
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+  private final PostponedInserts inserts;
+  private final LookAhead lookAhead;
+
+  /** A batch repeats one plan, which is examined once. */
+  private @Nullable PhysicalPlan postponable;
+
+  Pipeline(
+      SessionTransaction transaction,
+      PlanExecutor executor,
+      PostponedInserts inserts,
+      LookAhead lookAhead) {
+    this.transaction = transaction;
+    this.executor = executor;
+    this.inserts = inserts;
+    this.lookAhead = lookAhead;
+  }
+
+  /** Whether the portal is a query or DML in the present that runs from its start to its end. */
+  static boolean mayTakePart(Portal portal, ParsedStatement parsed, int maxRows) {
+    return maxRows == 0
+        && portal.cursor() == null
+        && !portal.isFinished()
+        && parsed.asOf() == null
+        && StatementKinds.isPlanned(parsed.statement());
+  }
+
+  /** For a portal that {@link #mayTakePart}; {@code alone} runs it as any other. */
+  void run(Portal portal, ParsedStatement parsed, Upcoming upcoming, Runnable alone) {
+    boolean followed = upcoming.isStatementNext();
+    if (!lookAhead.coversNext() && (followed || !inserts.isEmpty())) {
+      boolean begins = transaction.status() == SessionTransaction.Status.IDLE;
+      transaction.ensure();
+      // Plans are not cached after DDL: planning twice would cost more than round trips save.
+      if (!transaction.schema().hasOwnSchemaChanges() && !transaction.readsPast()) {
+        PlannedStatement plan =
+            executor.plans().generic(parsed, portal.statement().given(), portal.parameters());
+        portal.statement().requireSameResult(plan.columns());
+        if (!plan.writesRowByRow() && mayBePostponed(plan.plan())) {
+          inserts.add(portal, plan, begins);
+          return;
+        }
+        inserts.settleInStatement();
+        lookAhead.begin(portal, plan, upcoming);
+      }
+    }
+    executor.whileFollowed(followed, alone);
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private boolean mayBePostponed(PhysicalPlan plan) {
+    if (plan != postponable && !PipelinedPlans.mayBePostponed(plan)) {
+      return false;
+    }
+    postponable = plan;
+    return true;
+  }
+}

@@ -1,0 +1,362 @@
+package io.massifdb.sqlengine.session.protocol;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.reference.ReferenceEvents;
+import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.execution.write.fastpath.PostponedWrites;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlengine.execution.portal.Portal;
+import io.massifdb.sqlengine.execution.portal.ResultEncoder;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.KeyRead;
+import io.massifdb.txnlayer.Savepoint;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Consecutive INSERTs of a batch or pipeline whose rows are computed, but neither checked nor
+ * written yet. Their answers stay in the writer. Before anything else runs or any answer leaves
+ * they are <em>settled</em>: all their keys are read in one round, then each is applied in its
+ * turn. If one fails, its answers and all later ones are taken back, so the client gets the error
+ * at that statement.
+ *
+ * <p>Repeats of the last INSERT only keep their parameters, and are computed and applied as one
+ * vector. If that would fail or wait, they are taken one by one after all.
+ */
+final class PostponedInserts {
+  private static final int KEYS_MAX = 4_096;
+  private static final long BYTES_MAX = 1 << 20;
+  private static final int VECTOR_ROWS_MIN = 2;
+
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+  private final StatementLifecycle lifecycle;
+  private final Map<String, PreparedStatement> statements;
+  private final List<Postponed> inserts = new ArrayList<>();
+  private int keys;
+  private long bytes;
+  private boolean beganTransaction;
+
+  /** A repeat has failed, so no commit will check the keys of the statements before it. */
+  private boolean hasFailed;
+
+  private @Nullable InsertRuns last;
+
+  /** The runs of {@code last} that follow all of {@code inserts}, and are not computed yet. */
+  private final List<Repeat> repeats = new ArrayList<>();
+
+  /** The statement that an error belongs to; past the last one if it belongs to none. */
+  private int current;
+
+  /**
+   * @param mark where its answers begin
+   * @param unnamed the unnamed prepared statement at its time
+   */
+  private record Place(String sql, long mark, @Nullable PreparedStatement unnamed) {}
+
+  private record Postponed(Place place, PostponedWrites writes, ReferenceEvents references) {}
+
+  private record Repeat(Place place, List<@Nullable Object> parameters) {}
+
+  PostponedInserts(
+      MessageWriter writer,
+      SessionTransaction transaction,
+      PlanExecutor executor,
+      StatementLifecycle lifecycle,
+      Map<String, PreparedStatement> statements) {
+    this.writer = writer;
+    this.transaction = transaction;
+    this.executor = executor;
+    this.lifecycle = lifecycle;
+    this.statements = statements;
+  }
+
+  boolean isEmpty() {
+    return inserts.isEmpty();
+  }
+
+  private int size() {
+    return inserts.size() + repeats.size();
+  }
+
+  boolean isFull() {
+    return !isEmpty()
+        && (keys >= KEYS_MAX
+            || bytes + writer.mark() - inserts.getFirst().place().mark() >= BYTES_MAX);
+  }
+
+  /**
+   * Runs the statement, but for its writes and their checks.
+   *
+   * @param begins the statement opened an implicit transaction
+   */
+  void add(Portal portal, PlannedStatement plan, boolean begins) {
+    executor.admitPostponed(plan);
+    if (isEmpty()) {
+      beganTransaction = begins;
+    }
+    Place place = new Place(portal.statement().sql(), writer.mark(), statements.get(""));
+    InsertRuns runs = last != null && last.continuesWith(plan) ? last : null;
+    if (runs != null && runs.formsVectors()) {
+      repeat(portal, place);
+    } else {
+      computeRepeats();
+      compute(portal, plan, place, runs == null ? new InsertRuns(executor, plan) : runs);
+    }
+    portal.finish();
+    if (transaction.inBlock()) {
+      transaction.seen();
+    }
+  }
+
+  private void repeat(Portal portal, Place place) {
+    repeats.add(new Repeat(place, portal.parameters()));
+    writer.commandComplete("INSERT 0 1");
+    PostponedWrites first = inserts.getLast().writes();
+    keys += first.keys();
+    bytes += Math.max(first.bytes(), portal.parameterBytes());
+  }
+
+  private void compute(Portal portal, PlannedStatement plan, Place place, InsertRuns runs) {
+    last = null;
+    EvaluationContext evaluation = executor.evaluation(portal.parameters());
+    ResultCursor cursor = runs.open(evaluation);
+    portal.open(cursor);
+    writer.retain(true);
+    // First: should it fail, a duplicate among the rows before is still the error to report.
+    PostponedWrites writes = enlist(place, cursor);
+    try {
+      var _ =
+          portal.fetch(
+              cursor,
+              0,
+              new ResultEncoder(writer, evaluation, plan.types(), portal.resultFormats()));
+    } finally {
+      runs.moveWritesTo(writes);
+    }
+    writer.commandComplete(cursor.commandTag());
+    keys += writes.keys();
+    bytes += writes.bytes();
+    last = runs;
+  }
+
+  private PostponedWrites enlist(Place place, ResultCursor cursor) {
+    PostponedWrites writes = new PostponedWrites(executor.usage(), executor.journal());
+    inserts.add(new Postponed(place, writes, cursor.references()));
+    return writes;
+  }
+
+  /**
+   * Computes the repeats one by one. The error of one is raised when its turn to be applied comes.
+   */
+  private void computeRepeats() {
+    for (Repeat repeat : repeats) {
+      InsertRuns runs = requireNonNull(last);
+      ResultCursor cursor = runs.open(executor.evaluation(repeat.parameters()));
+      PostponedWrites writes = enlist(repeat.place(), cursor);
+      try (cursor) {
+        cursor.drain();
+        runs.moveWritesTo(writes);
+      } catch (RuntimeException e) {
+        runs.moveWritesTo(writes);
+        writes.withChecks(() -> {
+          throw e;
+        });
+        hasFailed = true;
+        last = null;
+        break;
+      }
+    }
+    repeats.clear();
+  }
+
+  /** Settles between two statements. */
+  void settle() {
+    if (!isEmpty()) {
+      settled(() -> applyAlone(false));
+    }
+  }
+
+  /** Settles as the first step of the running statement. */
+  void settleInStatement() {
+    if (!isEmpty()) {
+      settled(() -> apply(false));
+    }
+  }
+
+  /**
+   * Settles, and commits unless a block is open. When the statements are the whole transaction, the
+   * commit itself finds out whether their keys are free.
+   */
+  void settleAndCommit(Runnable commit) {
+    if (isEmpty() || !beganTransaction) {
+      settle();
+      commit.run();
+      return;
+    }
+    settled(() -> {
+      try {
+        applyAlone(true);
+        commit.run();
+      } catch (SqlException e) {
+        if (violatesKey(e)) {
+          failAtFirstViolation();
+        }
+        throw e;
+      }
+    });
+  }
+
+  /** An earlier statement may have a duplicate too. Returns if no violation is found any more. */
+  private void failAtFirstViolation() {
+    int failed = current;
+    transaction.rollback();
+    transaction.ensure();
+    try {
+      applyAlone(false);
+    } finally {
+      transaction.rollback();
+    }
+    current = failed;
+  }
+
+  private void settled(Runnable work) {
+    try {
+      work.run();
+      current = size();
+    } finally {
+      discard();
+    }
+  }
+
+  private void applyAlone(boolean checksAtCommit) {
+    lifecycle.resume(inserts.getFirst().place().sql(), () -> apply(checksAtCommit));
+  }
+
+  private void apply(boolean checksAtCommit) {
+    current = 0;
+    PostponedWrites vector =
+        repeats.size() < VECTOR_ROWS_MIN
+            ? null
+            : requireNonNull(last).together(Each.map(repeats, Repeat::parameters));
+    if (vector == null || !applyRest(vector, checksAtCommit)) {
+      computeRepeats();
+      var _ = applyRest(null, checksAtCommit);
+    }
+  }
+
+  /**
+   * Applies the computed statements from the current one on. Returns whether the vector was applied
+   * too.
+   */
+  private boolean applyRest(@Nullable PostponedWrites vector, boolean commitFollows) {
+    boolean checksAtCommit = commitFollows && !hasFailed;
+    Transaction open = transaction.open();
+    TransactionAccess data = new TransactionAccess(open, checksAtCommit);
+    List<KeyRead> reads = new ArrayList<>();
+    inserts
+        .subList(current, inserts.size())
+        .forEach(insert -> insert.writes().addReads(reads, checksAtCommit));
+    if (vector != null) {
+      vector.addReads(reads, checksAtCommit);
+    }
+    open.beginStatement();
+    transaction.applyLockTimeout();
+    boolean free = open.readAhead(reads); // if not, each statement asks, and waits, for itself
+    for (; current < inserts.size(); current++) {
+      var _ = open.keepReadAhead();
+      open.beginStatement();
+      apply(inserts.get(current), data);
+    }
+    boolean applied = vector != null && free && applyVector(vector, open, data, checksAtCommit);
+    open.endReadAhead();
+    return applied;
+  }
+
+  /** Returns false, with nothing written, if one of the rows violates a key. */
+  private boolean applyVector(
+      PostponedWrites vector, Transaction open, TransactionAccess data, boolean checksAtCommit) {
+    Savepoint before = open.savepoint();
+    var _ = open.keepReadAhead();
+    open.beginStatement();
+    try {
+      Postponed first = inserts.getLast();
+      apply(new Postponed(first.place(), vector, first.references()), data);
+    } catch (SqlException e) {
+      // If the checks are left to the commit, failAtFirstViolation finds the statement.
+      if (checksAtCommit || !violatesKey(e)) {
+        throw e;
+      }
+      open.endReadAhead();
+      open.rollbackTo(before);
+      open.release(before);
+      return false;
+    }
+    open.release(before);
+    executor
+        .usage()
+        .written(requireNonNull(last).tableId(), TableUsage.Change.INSERT, repeats.size());
+    current = size();
+    return true;
+  }
+
+  private static boolean violatesKey(SqlException error) {
+    return error.state().equals(SqlState.UNIQUE_VIOLATION)
+        || error.state().equals(SqlState.FOREIGN_KEY_VIOLATION);
+  }
+
+  private void apply(Postponed insert, TransactionAccess data) {
+    var _ =
+        executor
+            .retries()
+            .run(
+                () -> {
+                  insert.writes().applyTo(data);
+                  return insert;
+                },
+                () -> true,
+                insert.references()::close);
+    executor.consequences(insert.references());
+  }
+
+  /** Forgets all statements, and takes back the answers of those that are not applied. */
+  void discard() {
+    if (current < size()) {
+      Place failed =
+          current < inserts.size()
+              ? inserts.get(current).place()
+              : repeats.get(current - inserts.size()).place();
+      var _ = writer.rewind(failed.mark());
+      statements.compute("", (_, _) -> failed.unnamed());
+    }
+    forget();
+  }
+
+  /** For a round whose answers are all taken back. */
+  void forget() {
+    inserts.forEach(insert -> insert.references().close());
+    inserts.clear();
+    hasFailed = false;
+    repeats.clear();
+    last = null;
+    keys = 0;
+    bytes = 0;
+    current = 0;
+    writer.retain(false);
+  }
+}

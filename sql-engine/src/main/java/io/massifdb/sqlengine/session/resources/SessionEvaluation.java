@@ -1,0 +1,282 @@
+package io.massifdb.sqlengine.session.resources;
+
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.CatalogFunctionPort;
+import io.massifdb.expression.call.CursorPositions;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.RoutinePort;
+import io.massifdb.expression.call.SequenceAccess;
+import io.massifdb.expression.call.SlotAccess;
+import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.datetime.TimeZoneSetting;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.ignored.IgnoredOptions;
+import io.massifdb.expression.zone.Zone;
+import io.massifdb.kvapi.admission.WaitEvent;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlengine.transaction.context.SearchPath;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.systemcatalog.function.CatalogFunctionImplementations;
+import io.massifdb.systemcatalog.state.SystemContext;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What one execution of a statement may see: its parameters, its time, its session. */
+public final class SessionEvaluation implements EvaluationContext {
+  private static final long SLEEP_PIECE_NANOS = 50_000_000;
+
+  private final SessionContext session;
+  private final SessionTransaction transaction;
+  private final SessionResources resources;
+  private final TransactionCoordinator transactions;
+  private final Clock clock;
+  private final RandomSource random;
+  private final List<@Nullable Object> parameters;
+  private final long madeMicros;
+  private final long statementMicros;
+  private @Nullable CatalogFunctionImplementations catalogFunctions;
+  private String zoneName = "";
+  private @Nullable Zone zone;
+
+  public SessionEvaluation(
+      SessionContext session,
+      TransactionCoordinator transactions,
+      Clock clock,
+      RandomSource random,
+      SessionTransaction transaction,
+      SessionResources resources,
+      List<@Nullable Object> parameters) {
+    this.session = session;
+    this.transactions = transactions;
+    this.clock = clock;
+    this.random = random;
+    this.transaction = transaction;
+    this.resources = resources;
+    this.parameters = parameters;
+    this.madeMicros = clock.wallMillis() * 1000;
+    this.statementMicros = transaction.nesting().statementMicros(madeMicros);
+  }
+
+  @Override
+  public @Nullable Object parameter(int index) {
+    if (index >= parameters.size()) {
+      throw new SqlException(SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + (index + 1));
+    }
+    return parameters.get(index);
+  }
+
+  @Override
+  public TextStyle textStyle() {
+    return session.settings().textStyle();
+  }
+
+  /** Asked for with each value: the zone is looked up again only when the setting has changed. */
+  @Override
+  public Zone timeZone() {
+    String name = session.settings().get("TimeZone");
+    Zone known = zone;
+    if (known == null || !name.equals(zoneName)) {
+      known = TimeZoneSetting.parse(name).zone();
+      zone = known;
+      zoneName = name;
+    }
+    return known;
+  }
+
+  @Override
+  public io.massifdb.expression.call.Notifications notifications() {
+    return resources.notifications();
+  }
+
+  @Override
+  public io.massifdb.expression.call.AdvisoryLocks advisoryLocks() {
+    return resources.advisoryLocks();
+  }
+
+  @Override
+  public io.massifdb.expression.call.LargeObjects largeObjects() {
+    return resources.largeObjects();
+  }
+
+  @Override
+  public CursorPositions cursors() {
+    return resources.portals();
+  }
+
+  @Override
+  public io.massifdb.expression.call.Backends backends() {
+    return resources.signals();
+  }
+
+  @Override
+  public RoutinePort routines() {
+    return resources.routines();
+  }
+
+  @Override
+  public SlotAccess slots() {
+    return resources.replication();
+  }
+
+  @Override
+  public long transactionMicros() {
+    return transaction.beganMicros(madeMicros);
+  }
+
+  @Override
+  public long statementMicros() {
+    return statementMicros;
+  }
+
+  @Override
+  public long clockMicros() {
+    return clock.wallMillis() * 1000;
+  }
+
+  @Override
+  public long clusterMicros() {
+    return ClusterTime.micros(transactions, clock);
+  }
+
+  @Override
+  public int backendPid() {
+    return resources.processId();
+  }
+
+  @Override
+  public String currentQuery() {
+    return session.statement().sql();
+  }
+
+  @Override
+  public int triggerDepth() {
+    return session.statement().triggerDepth();
+  }
+
+  /** In short pieces, so that a cancelled statement ends soon. */
+  @Override
+  public void sleep(double seconds) {
+
+    long rest = (long) Math.min(Math.max(seconds, 0) * 1e9, Long.MAX_VALUE / 2.0);
+    long end = clock.monotonicNanos() + rest;
+    for (; rest > 0; rest = end - clock.monotonicNanos()) {
+      session.interruption().check();
+      try (var _ = transaction.waits().during(WaitEvent.SLEEP)) {
+        clock.sleep(Duration.ofNanos(Math.min(rest, SLEEP_PIECE_NANOS)));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
+      }
+    }
+    session.interruption().check();
+  }
+
+  @Override
+  public double random() {
+    return resources.random().next();
+  }
+
+  @Override
+  public void setSeed(double seed) {
+    resources.random().seed(seed);
+  }
+
+  @Override
+  public long randomLong() {
+    return random.nextLong();
+  }
+
+  @Override
+  public String currentUser() {
+    return session.user().current();
+  }
+
+  @Override
+  public String sessionUser() {
+    return session.user().session();
+  }
+
+  @Override
+  public String currentDatabase() {
+    return transaction.catalog().database(session.databaseId()).map(it -> it.name()).orElse("");
+  }
+
+  @Override
+  public List<String> searchPath(boolean withImplicit) {
+    SearchPath path = session.searchPath();
+    return withImplicit ? CatalogNames.withImplicit(path.all()) : path.named();
+  }
+
+  @Override
+  public @Nullable String setting(String name) {
+    resources.tokens().beforeRead(name);
+    return session.settings().find(name) == null ? null : session.settings().show(name);
+  }
+
+  @Override
+  public String changeSetting(String name, @Nullable String value, boolean local) {
+    if (SettingDefinition.namesUser(name)) {
+      session.user().set(name, value, local);
+    } else {
+      session.settings().set(name, value, local);
+      if (value != null && !session.settings().maySet(name)) {
+        resources.report(Ignored.SUPERUSER_SETTING.of("parameter", name));
+      } else if (value != null) {
+        IgnoredOptions.setting(name, value).ifPresent(resources::report);
+      }
+    }
+    return session.settings().show(name);
+  }
+
+  @Override
+  public long transactionId() {
+    return transaction.open().id().begin().value();
+  }
+
+  @Override
+  public String exportSnapshot() {
+    return resources.snapshots().export();
+  }
+
+  @Override
+  public String transactionStatus(String token) {
+    return TransactionTokens.status(transactions, token);
+  }
+
+  @Override
+  public SequenceAccess sequences() {
+    return resources.sequences();
+  }
+
+  @Override
+  public CatalogFunctionPort catalog() {
+    // Kept, because a query calls such a function for each of its rows.
+    SystemContext context = resources.systemContext();
+    CatalogFunctionImplementations functions = catalogFunctions;
+    if (functions == null || !functions.isFor(context)) {
+      functions = new CatalogFunctionImplementations(context);
+      catalogFunctions = functions;
+    }
+    return functions;
+  }
+
+  @Override
+  public String version() {
+    return "PostgreSQL 15.20 (MassifDB " + Version.NUMBER + ")";
+  }
+
+  @Override
+  public void checkCancelled() {
+    session.interruption().check();
+    Work.step();
+  }
+}

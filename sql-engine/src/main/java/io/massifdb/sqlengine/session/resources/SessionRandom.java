@@ -1,0 +1,56 @@
+package io.massifdb.sqlengine.session.resources;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.kvapi.seam.RandomSource;
+
+/**
+ * {@code random()} of a session: the node's randomness until {@code setseed}, from then on the
+ * numbers that PostgreSQL 15 gives (xoroshiro128** of Blackman and Vigna, seeded by SplitMix64).
+ */
+final class SessionRandom {
+  private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+  private final RandomSource unseeded;
+  private boolean seeded;
+  private long first;
+  private long second;
+
+  SessionRandom(RandomSource unseeded) {
+    this.unseeded = unseeded;
+  }
+
+  /**
+   * @param seed from -1 to 1
+   */
+  void seed(double seed) {
+    if (!(Math.abs(seed) <= 1)) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE,
+          "setseed parameter " + TextFormat.formatDouble(seed) + " is out of allowed range [-1,1]");
+    }
+    long bits = (long) ((0x1.0p52 - 1) * seed) + GOLDEN;
+    first = mixed(bits);
+    second = mixed(bits + GOLDEN);
+    seeded = true;
+  }
+
+  /** At least 0, less than 1. */
+  double next() {
+    return ((seeded ? step() : unseeded.nextLong()) >>> 12) * 0x1.0p-52;
+  }
+
+  private long step() {
+    long result = Long.rotateLeft(first * 5, 7) * 9;
+    long both = first ^ second;
+    first = Long.rotateLeft(first, 24) ^ both ^ (both << 16);
+    second = Long.rotateLeft(both, 37);
+    return result;
+  }
+
+  private static long mixed(long state) {
+    long bits = (state ^ (state >>> 30)) * 0xBF58476D1CE4E5B9L;
+    bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
+    return bits ^ (bits >>> 31);
+  }
+}

@@ -1,0 +1,253 @@
+package io.massifdb.sqlengine.session.resources;
+
+import io.massifdb.catalog.name.CatalogExtensions;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.ignored.IgnoredNotice;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.execution.SessionView;
+import io.massifdb.sqlengine.execution.nested.NestedStatements;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlengine.execution.portal.Portals;
+import io.massifdb.sqlengine.execution.retry.RetryUndo;
+import io.massifdb.sqlengine.execution.routine.SessionRoutines;
+import io.massifdb.sqlengine.session.services.ChangeStreams;
+import io.massifdb.sqlengine.session.services.SqlServices;
+import io.massifdb.sqlengine.state.monitor.SessionMonitor;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.statement.lifecycle.SessionStatistics;
+import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
+import io.massifdb.sqlengine.transaction.SessionLocks;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
+import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlengine.transaction.largeobject.SessionLargeObjects;
+import io.massifdb.sqlengine.transaction.notification.SessionNotifications;
+import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
+import io.massifdb.sqlengine.transaction.user.SessionUser;
+import io.massifdb.systemcatalog.state.SystemContext;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What SQL functions and commands use of a session besides its tables: sequence values, advisory
+ * locks, large objects, notifications, signals, and the state that system tables show.
+ */
+public final class SessionResources implements SessionView {
+  private final SessionContext session;
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final int processId;
+  private final RetryUndo round;
+  private final Portals portals;
+  private final SessionSequences sequences;
+  private final SessionLocks locks;
+  private final SessionRandom random;
+  private final SessionRoutines routines;
+  private final SessionLargeObjects largeObjects;
+  private final SessionNotifications notifications;
+  private final SessionSignals signals;
+  private final TransactionTokens tokens;
+  private final SessionStatistics statistics;
+  private final SessionState state;
+  private final SnapshotSharing snapshots;
+  private final ChangeStreams.Replication replication;
+  private @Nullable NestedStatements nested;
+  private @Nullable PlPgSql plPgSql;
+
+  public SessionResources(
+      SessionContext session,
+      SqlServices services,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      int processId,
+      RetryUndo round,
+      Map<String, PreparedStatement> statements,
+      Portals portals) {
+    this.session = session;
+    this.services = services;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.processId = processId;
+    this.round = round;
+    this.portals = portals;
+    SessionSettings settings = session.settings();
+    SessionUser user = session.user();
+    long databaseId = session.databaseId();
+    settings.askForSearchConfigurations(name ->
+        new CatalogExtensions(transaction.catalog(), databaseId)
+            .defaultConfiguration(name, session.searchPath().all()));
+    this.routines = new SessionRoutines(session, transaction);
+    this.random = new SessionRandom(services.random());
+    this.tokens = new TransactionTokens(settings, transaction, writer::parameterStatus);
+    this.sequences =
+        new SessionSequences(
+            services.sequences(),
+            transaction,
+            () -> settings.get("transaction_read_only").equals("on"),
+            user::rights,
+            session.searchPath()::temporarySchema,
+            this::neverRepeat);
+    this.snapshots =
+        new SnapshotSharing(databaseId, services.catalog(), services.transactions(), transaction);
+    this.locks = new SessionLocks(transaction, services.transactions(), databaseId);
+    this.largeObjects =
+        new SessionLargeObjects(
+            transaction,
+            user,
+            databaseId,
+            services.catalog(),
+            services.history(),
+            services.settings());
+    SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
+    transaction.shown().activity().atRest(monitor::statementEnded);
+    this.signals = new SessionSignals(user, services.backends(), writer, monitor);
+    this.notifications =
+        new SessionNotifications(
+            services.transactions(), services.notifications(), transaction, databaseId, processId);
+    this.replication =
+        services.streams().open(session, writer, transaction, processId, this::neverRepeat);
+    this.statistics =
+        new SessionStatistics(
+            services.catalog(),
+            services.jobs(),
+            services.statistics(),
+            services.backends(),
+            session,
+            (view, gaps) -> state().warnIncomplete(view, gaps));
+    this.state =
+        new SessionState(
+            services.system(),
+            monitor,
+            services::nowMicros,
+            statistics,
+            statements,
+            portals.all(),
+            largeObjects::all,
+            sequences,
+            settings,
+            writer::ignored);
+  }
+
+  /** They run statements, so they are built after all that does. */
+  public void connect(NestedStatements statements, PlPgSql language) {
+    nested = statements;
+    plPgSql = language;
+    routines.register("plpgsql", language);
+    routines.queryBy(statements::query);
+  }
+
+  public NestedStatements nested() {
+    return Objects.requireNonNull(nested);
+  }
+
+  public PlPgSql plPgSql() {
+    return Objects.requireNonNull(plPgSql);
+  }
+
+  int processId() {
+    return processId;
+  }
+
+  public SessionSequences sequences() {
+    return sequences;
+  }
+
+  @Override
+  public SessionRoutines routines() {
+    return routines;
+  }
+
+  Portals portals() {
+    return portals;
+  }
+
+  SessionRandom random() {
+    return random;
+  }
+
+  public SessionLargeObjects largeObjects() {
+    return largeObjects;
+  }
+
+  public SessionNotifications notifications() {
+    return notifications;
+  }
+
+  public ChangeStreams.Replication replication() {
+    return replication;
+  }
+
+  /// The statement does what no rollback undoes, so the server retries neither it nor its round.
+  private void neverRepeat() {
+    round.giveUp();
+    transaction.nesting().neverRepeat();
+    if (transaction.status() != SessionTransaction.Status.IDLE) {
+      transaction.seen();
+    }
+  }
+
+  public SnapshotSharing snapshots() {
+    return snapshots;
+  }
+
+  SessionSignals signals() {
+    return signals;
+  }
+
+  public TransactionTokens tokens() {
+    return tokens;
+  }
+
+  public SessionStatistics statistics() {
+    return statistics;
+  }
+
+  public SessionState state() {
+    return state;
+  }
+
+  /** A rollback does not release advisory locks, so whoever uses them makes the round final. */
+  public SessionLocks advisoryLocks() {
+    round.giveUp();
+    return locks;
+  }
+
+  @Override
+  public EvaluationContext evaluation(List<@Nullable Object> parameters) {
+    return new SessionEvaluation(
+        session,
+        services.transactions(),
+        services.clock(),
+        services.random(),
+        transaction,
+        this,
+        parameters);
+  }
+
+  @Override
+  public SystemContext systemContext() {
+    return new SystemContext(
+        transaction.catalog(),
+        session.databaseId(),
+        session.user().current(),
+        session.searchPath().all(),
+        state,
+        session.user().rights());
+  }
+
+  void report(IgnoredNotice notice) {
+    writer.ignored(notice);
+  }
+
+  /** Releases advisory locks and temporary slots and stops listening, at the session's end. */
+  public void close() {
+    locks.unlockAll();
+    transaction.locks().owner().close();
+    notifications.unlistenAll();
+    replication.close();
+  }
+}

@@ -1,0 +1,101 @@
+package io.massifdb.sqlengine.state.activity;
+
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The open sessions of a node by process id. Such an id says which node it is of, so that it means
+ * one session in the whole cluster. Thread-safe.
+ */
+public final class LocalBackends {
+  private static final int COUNTER_BITS = 20;
+  private static final int COUNTER_MASK = (1 << COUNTER_BITS) - 1;
+  private static final int NODE_MASK = (1 << (31 - COUNTER_BITS)) - 1;
+
+  private final int prefix;
+  private final AtomicInteger last = new AtomicInteger();
+  private final Map<Integer, Entry> entries = new ConcurrentHashMap<>();
+  private final ForcedConflicts forcedConflicts = new ForcedConflicts();
+
+  private record Entry(Backend backend, CompletableFuture<Void> ended) {}
+
+  public LocalBackends(NodeId self) {
+    this.prefix = (self.value() & NODE_MASK) << COUNTER_BITS;
+  }
+
+  /** Whether the session of this id would be one of that node's. */
+  public static boolean isOf(NodeId node, int processId) {
+    return processId >= 0 && processId >> COUNTER_BITS == (node.value() & NODE_MASK);
+  }
+
+  /** The commits of these sessions that a test wants to fail. */
+  public ForcedConflicts forcedConflicts() {
+    return forcedConflicts;
+  }
+
+  /** An id that no open session has. */
+  public int newProcessId() {
+    int id;
+    do {
+      id = prefix | (last.incrementAndGet() & COUNTER_MASK);
+    } while (entries.containsKey(id));
+    return id;
+  }
+
+  public void add(Backend backend) {
+    entries.put(backend.processId(), new Entry(backend, new CompletableFuture<>()));
+  }
+
+  public void remove(int processId) {
+    Entry entry = entries.remove(processId);
+    if (entry != null) {
+      entry.ended.complete(null);
+    }
+  }
+
+  public List<SessionReport> reports() {
+    return entries.values().stream()
+        .map(entry -> entry.backend.report())
+        .sorted(Comparator.comparingInt(SessionReport::pid))
+        .toList();
+  }
+
+  public List<SessionActivity> activities() {
+    return entries.values().stream()
+        .map(entry -> entry.backend.activity())
+        .sorted(Comparator.comparingInt(SessionActivity::processId))
+        .toList();
+  }
+
+  /**
+   * Ends the running statement of a session.
+   *
+   * @param secretKey what the client must know; null if that was checked otherwise
+   * @return whether there is such a session
+   */
+  public boolean cancel(int processId, @Nullable Integer secretKey) {
+    Entry entry = entries.get(processId);
+    if (entry == null || (secretKey != null && entry.backend.secretKey() != secretKey)) {
+      return false;
+    }
+    entry.backend.cancel();
+    return true;
+  }
+
+  /** Ends a session; what is done once it has ended, null when there is no such session. */
+  public @Nullable CompletableFuture<Void> terminate(int processId) {
+    Entry entry = entries.get(processId);
+    if (entry == null) {
+      return null;
+    }
+    entry.backend.terminate();
+    return entry.ended;
+  }
+}

@@ -1,0 +1,173 @@
+package io.massifdb.sqlengine.state.activity;
+
+import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
+import io.massifdb.sqlfrontend.lexer.Redaction;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code pg_stat_activity} shows of a session. Written by the session's thread, read by any.
+ */
+public final class ShownActivity {
+  /** As {@code track_activity_query_size} has it. */
+  private static final int QUERY_CHARACTERS_MAX = 1024;
+
+  private static final long UNIX_TO_2000_MICROS = 946_684_800_000_000L;
+
+  private final LongSupplier nowMicros;
+  private final long started;
+  private final StatementProgress progress = new StatementProgress();
+  private volatile String application;
+  private volatile Moment moment = new Moment("", "", 0, 0, "idle");
+  private volatile @Nullable Identified identified;
+  private volatile long changedMicros;
+  private volatile long transactions;
+  private Runnable atRest = () -> {};
+
+  /**
+   * Times are µs since 1970; 0 for none.
+   *
+   * @param executed the whole text; for EXECUTE, that of the prepared statement
+   */
+  private record Moment(
+      String query, String executed, long queryStarted, long transactionStarted, String state) {}
+
+  /** Kept because a text may be long, and monitors ask again and again. */
+  private record Identified(String text, long id) {}
+
+  public ShownActivity(LongSupplier nowMicros, String application) {
+    this.nowMicros = nowMicros;
+    this.started = nowMicros.getAsLong();
+    this.application = application;
+    this.changedMicros = started;
+  }
+
+  public void application(String name) {
+    application = name;
+  }
+
+  public StatementProgress progress() {
+    return progress;
+  }
+
+  /** Adds what the session's thread does whenever a statement has ended. */
+  public void atRest(Runnable action) {
+    Runnable before = atRest;
+    atRest =
+        () -> {
+          before.run();
+          action.run();
+        };
+  }
+
+  /** The start of the running statement, or else of the last one. */
+  String query() {
+    return moment.query;
+  }
+
+  /** Since 1970, as the next one. */
+  long changedMicros() {
+    return changedMicros;
+  }
+
+  long transactionStartedMicros() {
+    return moment.transactionStarted;
+  }
+
+  /** How many the session has begun. */
+  long transactions() {
+    return transactions;
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // one thread writes
+  public void begins(String text) {
+    String sql = Redaction.withoutSecrets(text);
+    long now = nowMicros.getAsLong();
+    Moment before = moment;
+    changedMicros = now;
+    if (identified != null) {
+      identified = null;
+    }
+    if (before.transactionStarted == 0) {
+      transactions++;
+    }
+    moment =
+        new Moment(
+            sql.length() > QUERY_CHARACTERS_MAX ? sql.substring(0, QUERY_CHARACTERS_MAX) : sql,
+            sql,
+            now,
+            before.transactionStarted == 0 ? now : before.transactionStarted,
+            "active");
+  }
+
+  /** The running statement runs the prepared one of this text. */
+  public void executes(String prepared) {
+    Moment now = moment;
+    if (!prepared.equals(now.executed)) {
+      moment = new Moment(now.query, prepared, now.queryStarted, now.transactionStarted, now.state);
+    }
+  }
+
+  /** As in {@code pg_stat_statements}, of a query that {@link #show} gave; 0 for none. */
+  long queryId(String shown) {
+    Moment now = moment;
+    String text = now.query.equals(shown) ? now.executed : shown;
+    Identified known = identified;
+    if (known == null || !known.text.equals(text)) {
+      known = new Identified(text, text.isEmpty() ? 0 : NormalizedText.of(text).id());
+      identified = known;
+    }
+    return known.id;
+  }
+
+  /** The last statement is active again, for the commit of its implicit transaction. */
+  public void resumes() {
+    Moment before = moment;
+    moment =
+        new Moment(
+            before.query, before.executed, before.queryStarted, before.queryStarted, "active");
+  }
+
+  /**
+   * @param status of the transaction, as the protocol has it
+   */
+  public void rests(char status) {
+    progress.end();
+    atRest.run();
+    Moment before = moment;
+    String state =
+        switch (status) {
+          case 'T' -> "idle in transaction";
+          case 'E' -> "idle in transaction (aborted)";
+          default -> "idle";
+        };
+    if (!state.equals(before.state)) {
+      changedMicros = nowMicros.getAsLong();
+      long transaction = status == 'I' ? 0 : before.transactionStarted;
+      moment = new Moment(before.query, before.executed, before.queryStarted, transaction, state);
+    }
+  }
+
+  public SessionActivity show(
+      int processId, long databaseId, String user, @Nullable String address, int port) {
+    Moment now = moment;
+    return new SessionActivity(
+        processId,
+        databaseId,
+        user,
+        application,
+        address,
+        port,
+        started - UNIX_TO_2000_MICROS,
+        since2000(now.transactionStarted),
+        since2000(now.queryStarted),
+        now.state,
+        now.query,
+        progress.current());
+  }
+
+  private static @Nullable Long since2000(long micros) {
+    return micros == 0 ? null : (Long) (micros - UNIX_TO_2000_MICROS);
+  }
+}

@@ -1,0 +1,213 @@
+package io.massifdb.sqlengine.state.activity;
+
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.lock.LockReport;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.TableWait;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.state.footprint.RecentTransactions;
+import io.massifdb.sqlengine.state.footprint.TransactionTracker;
+import io.massifdb.systemcatalog.state.Activity;
+import io.massifdb.systemcatalog.state.Activity.Party;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionWatcher;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What others can learn of a session's transaction: the tables that it uses, and the transactions
+ * below it whose locks are the session's. Written by the session's thread, read by any.
+ */
+public final class ShownTransaction {
+  private final RecentTransactions recent;
+  private final int pid;
+  private final String user;
+  private final ShownActivity activity;
+  private final WaitAccount waits = new WaitAccount();
+  private final TransactionTracker tracker;
+
+  /** One for each advisory lock of the session. */
+  private final Set<TransactionTracker> advisory = ConcurrentHashMap.newKeySet();
+
+  /** The statement that changed each object of the catalog, until the commit. */
+  private final Map<Long, String> changed = new TreeMap<>();
+
+  private final UsedTables tables = new UsedTables();
+  private @Nullable LockRequest wanted;
+  private volatile BooleanSupplier mayMeetFences = () -> false;
+  private volatile String advisoryStatement = "";
+  private volatile Supplier<LockReport> lockReports = () -> LockReport.NONE;
+
+  public ShownTransaction(RecentTransactions recent, int pid, String user, ShownActivity activity) {
+    this.recent = recent;
+    this.pid = pid;
+    this.user = user;
+    this.activity = activity;
+    this.tracker = newTracker();
+  }
+
+  private TransactionTracker newTracker() {
+    return new TransactionTracker(recent, pid, user, activity::query);
+  }
+
+  public int pid() {
+    return pid;
+  }
+
+  public @Nullable TransactionId transactionId() {
+    return tracker.id();
+  }
+
+  public void showLocksOf(LockOwner owner, BooleanSupplier fences) {
+    mayMeetFences = fences;
+    lockReports = () -> owner.report(SessionReport.ADVISORY_MAX);
+  }
+
+  public WaitAccount waits() {
+    return waits;
+  }
+
+  public ShownActivity activity() {
+    return activity;
+  }
+
+  /** For the session's own transaction. */
+  public TransactionWatcher watcher() {
+    return tracker;
+  }
+
+  /** The transaction is there for an advisory lock of the session; run the result to end it. */
+  public Runnable lendTo(Transaction transaction) {
+    TransactionTracker own = newTracker();
+    transaction.watch(own);
+    advisory.add(own);
+    return () -> {
+      transaction.rollback();
+      advisory.remove(own);
+    };
+  }
+
+  // ---- tables
+
+  /** A wait for a lock, until the scope is closed. */
+  public Work.Scope waitsFor(LockRequest request, Clock clock) {
+    LockName name = request.name();
+    wanted = request;
+    Work.Scope scope =
+        waits.forTables(
+            TableWait.Kind.USE,
+            Set.of(name.isAdvisory() || name.kind() == LockName.Kind.NAME ? 0 : name.id()),
+            0,
+            clock);
+    return () -> {
+      scope.close();
+      wanted = null;
+    };
+  }
+
+  public @Nullable LockRequest wanted() {
+    return wanted;
+  }
+
+  public void locksAdvisory() {
+    advisoryStatement = activity.query();
+  }
+
+  public void uses(List<LockRequest> locks) {
+    if (!locks.isEmpty()) {
+      tables.add(locks, activity.query());
+    }
+  }
+
+  /** Before it waits for the other users of the tables, whose transactions may fail for it. */
+  public void fences(Set<Long> ids) {
+    ids.forEach(id -> recent.changes(id, party()));
+  }
+
+  /** The running statement has changed an object of the catalog. */
+  public void changes(long objectId) {
+    changed.put(objectId, activity.query());
+  }
+
+  public void commitsChanges() {
+    changed.forEach((id, statement) -> recent.changes(id, new Party(pid, user, statement)));
+  }
+
+  public void ended() {
+    tables.end();
+    changed.clear();
+  }
+
+  // ---- for the account of a conflict, which may have ended the transaction
+
+  /** With the running statement. */
+  public Party party() {
+    return new Party(pid, user, activity.query());
+  }
+
+  /** With the last statement that used the table: a conflict at COMMIT is not that of COMMIT. */
+  public Party lastUserOf(long tableId) {
+    String statement = tables.lastStatement(tableId);
+    return statement == null ? party() : new Party(pid, user, statement);
+  }
+
+  public List<Long> tablesUsed() {
+    return tables.ids();
+  }
+
+  public long startedMillis() {
+    return activity.transactionStartedMicros() / 1000;
+  }
+
+  // ---- for others
+
+  public SessionReport report(SessionActivity shown, Activity.Encryption encryption) {
+    TableWait tableWait = waits.tableWait();
+    LockReport locks = lockReports.get();
+    LockMode wantedMode =
+        tableWait != null && tableWait.kind() == TableWait.Kind.USE
+            ? LockMode.ACCESS_SHARE
+            : LockMode.ACCESS_EXCLUSIVE;
+    List<SessionReport.TableLock> held =
+        locks.held().stream()
+            .filter(it -> it.name().kind() == LockName.Kind.OBJECT)
+            .map(it ->
+                new SessionReport.TableLock(
+                    it.name().id(),
+                    it.mode(),
+                    0,
+                    Objects.requireNonNullElse(tables.firstStatement(it), shown.query())))
+            .toList();
+    List<TransactionId> lent = new ArrayList<>();
+    for (TransactionTracker one : advisory) {
+      TransactionId id = one.id();
+      if (id != null) {
+        lent.add(id);
+      }
+    }
+    return new SessionReport(
+        shown,
+        new SessionReport.Details(
+            activity.changedMicros(),
+            activity.transactions(),
+            encryption,
+            activity.queryId(shown.query())),
+        new SessionReport.Holding(tracker.id(), tracker.holdsRows(), lent, held),
+        new SessionReport.Waiting(waits.event(), tableWait, wantedMode, waits.longWait()),
+        new SessionReport.Queued(locks, advisoryStatement, mayMeetFences.getAsBoolean()));
+  }
+}

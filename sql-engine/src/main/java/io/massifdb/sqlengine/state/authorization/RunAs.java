@@ -1,0 +1,50 @@
+package io.massifdb.sqlengine.state.authorization;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.privilege.Rights;
+
+/// Whose rights apply to the expressions that the server evaluates in a statement of its own.
+/// Defaults, checks, generated columns and index expressions are code that an object's owner wrote,
+/// so they must not get the rights of a role that only maintains the object.
+public sealed interface RunAs {
+  /// For expressions that the current role has written in its statement, or has chosen to run.
+  RunAs CALLER = new Caller();
+
+  /// See [#CALLER].
+  record Caller() implements RunAs {}
+
+  /// @param restricted whether the code must leave nothing behind in the session
+  record OwningRole(Owner role, boolean restricted) implements RunAs {}
+
+  /// Restricted work that also computes what another role has written in its statement. It fails
+  /// where a policy would hide rows from the owner, since the other role may count on them.
+  record InPlaceOfCaller(Owner role) implements RunAs {}
+
+  /// For the checks and actions of a key. As in PostgreSQL they are not restricted, because an
+  /// action may queue deferred triggers.
+  static RunAs forKeyOf(TableDescriptor table) {
+    return new OwningRole(table.owner(), false);
+  }
+
+  /// For maintenance that evaluates the object's definitions. A partition also carries those of its
+  /// ancestors, so an ancestor's owner replaces an owner who has that role's rights and more.
+  static OwningRole ownerOf(Relation object, CatalogSnapshot catalog) {
+    Owner role = object.owner();
+    if (object instanceof TableDescriptor table) {
+      for (TableDescriptor ancestor : PartitionTree.ancestors(catalog, table)) {
+        // An owner without a role may be the trusted user of this session.
+        if (role.role(catalog).isEmpty()
+            || Rights.of(catalog, role.name(catalog), false)
+                .in(table.databaseId())
+                .owns(ancestor.owner())) {
+          role = ancestor.owner();
+        }
+      }
+    }
+    return new OwningRole(role, true);
+  }
+}

@@ -1,0 +1,120 @@
+package io.massifdb.sqlengine.state.contention;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.peers.Wire;
+import io.massifdb.systemcatalog.state.Activity.Party;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Clues, the statements that they lead to, and incidents, between nodes. */
+final class ContentionCodec {
+  private ContentionCodec() {}
+
+  static byte[] encodeClues(List<Clue> clues) {
+    return Wire.bytes(out -> Wire.writeList(clues, out, ContentionCodec::write));
+  }
+
+  static List<Clue> decodeClues(byte[] bytes) {
+    return Wire.read(bytes, in -> Wire.readList(in, ContentionCodec::readClue));
+  }
+
+  static byte[] encodeFound(Map<Integer, Clue.Found> found) {
+    return Wire.bytes(out ->
+        Wire.writeList(
+            found.entrySet(),
+            out,
+            (entry, _) -> {
+              out.writeInt(entry.getKey());
+              write(entry.getValue().party(), out);
+              out.writeLong(entry.getValue().objectId());
+              out.writeLong(entry.getValue().atMillis());
+            }));
+  }
+
+  static int countFound(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).getInt();
+  }
+
+  static Map<Integer, Clue.Found> decodeFound(byte[] bytes) {
+    return Wire.read(
+        bytes,
+        in -> {
+          Map<Integer, Clue.Found> found = new TreeMap<>();
+          for (int left = in.readInt(); left > 0; left--) {
+            found.put(in.readInt(), new Clue.Found(readParty(in), in.readLong(), in.readLong()));
+          }
+          return found;
+        });
+  }
+
+  static byte[] encodeIncidents(List<Incident> incidents) {
+    return Wire.bytes(out -> Wire.writeList(incidents, out, ContentionCodec::write));
+  }
+
+  static List<Incident> decodeIncidents(byte[] bytes) {
+    return Wire.read(bytes, in -> Wire.readList(in, ContentionCodec::readIncident));
+  }
+
+  private static void write(Incident incident, DataOutputStream out) throws IOException {
+    out.writeLong(incident.atMillis());
+    out.writeUTF(incident.kind().name());
+    out.writeBoolean(incident.retried());
+    out.writeLong(incident.waitNanos());
+    Wire.writeNullable(incident.key(), out, Wire::writeKey);
+    out.writeLong(incident.objectId());
+    write(incident.party(), out);
+    Wire.<Clue>writeNullable(incident.clue(), out, ContentionCodec::write);
+    Wire.<Party>writeNullable(incident.other(), out, ContentionCodec::write);
+  }
+
+  private static Incident readIncident(DataInputStream in) throws IOException {
+    return new Incident(
+        in.readLong(),
+        Incident.Kind.valueOf(in.readUTF()),
+        in.readBoolean(),
+        in.readLong(),
+        in.readBoolean() ? Wire.readKey(in) : null,
+        in.readLong(),
+        readParty(in),
+        in.readBoolean() ? readClue(in) : null,
+        in.readBoolean() ? readParty(in) : null);
+  }
+
+  private static void write(Clue clue, DataOutputStream out) throws IOException {
+    out.writeBoolean(clue instanceof Clue.Row);
+    switch (clue) {
+      case Clue.Row(TransactionId transaction, Key key, Clue.Act act) -> {
+        Wire.writeTransaction(transaction, out);
+        Wire.writeKey(key, out);
+        out.writeUTF(act.name());
+      }
+      case Clue.Ddl(List<Long> objects, long sinceMillis) -> {
+        Wire.writeList(objects, out, (id, _) -> out.writeLong(id));
+        out.writeLong(sinceMillis);
+      }
+    }
+  }
+
+  private static Clue readClue(DataInputStream in) throws IOException {
+    return in.readBoolean()
+        ? new Clue.Row(Wire.readTransaction(in), Wire.readKey(in), Clue.Act.valueOf(in.readUTF()))
+        : new Clue.Ddl(Wire.readList(in, DataInputStream::readLong), in.readLong());
+  }
+
+  private static void write(Party party, DataOutputStream out) throws IOException {
+    out.writeInt(party.pid());
+    out.writeUTF(party.user());
+    out.writeUTF(party.statement());
+  }
+
+  private static Party readParty(DataInputStream in) throws IOException {
+    return new Party(in.readInt(), in.readUTF(), in.readUTF());
+  }
+}

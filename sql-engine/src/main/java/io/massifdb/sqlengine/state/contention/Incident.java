@@ -1,0 +1,68 @@
+package io.massifdb.sqlengine.state.contention;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.sqlengine.state.AdvisoryKeys;
+import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.systemcatalog.state.Activity.Party;
+import io.massifdb.systemcatalog.state.LockTarget;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A wait or a conflict of one statement.
+ *
+ * @param key null if it is unknown, or no row was the cause
+ * @param objectId of the catalog, if one was the cause; else 0
+ * @param clue to the other statement; null once it was followed, or if there is none
+ */
+public record Incident(
+    long atMillis,
+    Kind kind,
+    boolean retried,
+    long waitNanos,
+    @Nullable Key key,
+    long objectId,
+    Party party,
+    @Nullable Clue clue,
+    @Nullable Party other) {
+  public enum Kind {
+    LOCK_WAIT,
+    LOCK_NOT_AVAILABLE,
+    DEADLOCK,
+    SERIALIZATION_FAILURE;
+
+    String text() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+  }
+
+  public Incident as(Kind another) {
+    return new Incident(atMillis, another, retried, waitNanos, key, objectId, party, clue, other);
+  }
+
+  /** After the search that had this result. */
+  public Incident with(Map<Clue, Clue.Found> result) {
+    if (clue == null) {
+      return this;
+    }
+    Clue.Found found = result.get(clue);
+    return new Incident(
+        atMillis,
+        kind,
+        retried,
+        waitNanos,
+        key,
+        found == null ? objectId : found.objectId(),
+        party,
+        null,
+        found == null ? null : found.party());
+  }
+
+  @Nullable LockTarget target() {
+    if (key != null) {
+      return AdvisoryKeys.target(key);
+    }
+    return objectId == 0 ? null : new LockTarget.OnRelation(objectId);
+  }
+}

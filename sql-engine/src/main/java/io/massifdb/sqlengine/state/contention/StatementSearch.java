@@ -1,0 +1,69 @@
+package io.massifdb.sqlengine.state.contention;
+
+import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.footprint.RecentTransactions;
+import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Follows clues to statements, on this node first and then on all others. Thread-safe. */
+public final class StatementSearch {
+  private static final String TOPIC = "statements-in-the-way";
+
+  /** A client waits for its error meanwhile. */
+  private static final Duration TIMEOUT = Duration.ofMillis(250);
+
+  private final NodeQuestions questions;
+  private final RecentTransactions recent;
+
+  StatementSearch(NodeQuestions questions, RecentTransactions recent) {
+    this.questions = questions;
+    this.recent = recent;
+    questions.answer(
+        TOPIC,
+        question -> ContentionCodec.encodeFound(here(ContentionCodec.decodeClues(question))));
+  }
+
+  /** By the place of the clue; what no node remembers is left out. */
+  private Map<Integer, Clue.Found> here(List<Clue> clues) {
+    Map<Integer, Clue.Found> found = new TreeMap<>();
+    for (int i = 0; i < clues.size(); i++) {
+      Clue.Found one = recent.find(clues.get(i));
+      if (one != null) {
+        found.put(i, one);
+      }
+    }
+    return found;
+  }
+
+  /** What no node remembers, or none that answers in time, is left out. */
+  public Map<Clue, Clue.Found> find(List<Clue> clues) {
+    Map<Clue, Clue.Found> found = new HashMap<>();
+    here(clues).forEach((at, one) -> found.put(clues.get(at), one));
+    // A transaction has one gateway, but any node may know of later DDL.
+    List<Clue> open =
+        clues.stream()
+            .distinct()
+            .filter(it -> it instanceof Clue.Ddl || !found.containsKey(it))
+            .toList();
+    if (open.isEmpty()) {
+      return found;
+    }
+    boolean rows = open.stream().allMatch(Clue.Row.class::isInstance);
+    NodeQuestions.Answers answers =
+        questions.askOthers(
+            TOPIC,
+            ContentionCodec.encodeClues(open),
+            TIMEOUT,
+            answer -> rows && ContentionCodec.countFound(answer) == open.size());
+    for (byte[] answer : answers.byNode().values()) {
+      ContentionCodec.decodeFound(answer)
+          .forEach((at, one) ->
+              found.merge(open.get(at), one, (a, b) -> a.atMillis() < b.atMillis() ? b : a));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,231 @@
+package io.massifdb.sqlengine.state.monitor;
+
+import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeStanding;
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.port.KeyLock;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.sqlengine.state.activity.LocalBackends;
+import io.massifdb.sqlengine.state.contention.ContentionLog;
+import io.massifdb.sqlengine.state.peers.BackendCodec;
+import io.massifdb.sqlengine.state.peers.BackendRequest;
+import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sessions of all nodes. A node that cannot be reached has none. Who may do what to whom is the
+ * caller's business. Thread-safe.
+ */
+public final class ClusterBackends {
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private final LocalBackends local;
+  private final Transport transport;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final NodeAddresses members;
+  private final NodeQuestions questions;
+  private final LockCensus census;
+  private final ContentionLog contention;
+  private final TableWaitWatch tableWaits;
+
+  /**
+   * @param storeLocks those who wait at this node, and at most so many locks that are held
+   */
+  public ClusterBackends(
+      Transport transport,
+      Clock clock,
+      Scheduler scheduler,
+      NodeAddresses members,
+      Supplier<Map<NodeId, NodeStanding>> standings,
+      IntFunction<List<KeyLock>> storeLocks) {
+    this.local = new LocalBackends(transport.self());
+    this.transport = transport;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.members = members;
+    this.questions =
+        new NodeQuestions(
+            transport,
+            clock,
+            scheduler,
+            () ->
+                members.all().stream()
+                    .map(NodeDescriptor::id)
+                    .filter(node -> standings.get().get(node) != NodeStanding.RETIRED)
+                    .toList(),
+            node -> standings.get().get(node) == NodeStanding.DECOMMISSIONING);
+    this.census = new LockCensus(questions, local::reports, storeLocks, this::activitiesOf);
+    this.tableWaits = new TableWaitWatch(census, clock, scheduler);
+    this.contention = new ContentionLog(questions, clock, scheduler);
+  }
+
+  public NodeQuestions questions() {
+    return questions;
+  }
+
+  public LockCensus census() {
+    return census;
+  }
+
+  public TableWaitWatch tableWaits() {
+    return tableWaits;
+  }
+
+  public ContentionLog contention() {
+    return contention;
+  }
+
+  /** Those of this node. */
+  public LocalBackends local() {
+    return local;
+  }
+
+  /** Asks all members; blocks for a second at most. */
+  public List<SessionActivity> activities() {
+    byte[] question = BackendCodec.encode(new BackendRequest.Activities());
+    List<CompletableFuture<byte[]>> calls = new ArrayList<>();
+    for (NodeDescriptor member : members.all()) {
+      if (!member.id().equals(transport.self())) {
+        calls.add(transport.call(member.id(), Channel.BACKENDS, question, TIMEOUT));
+      }
+    }
+    List<SessionActivity> all = new ArrayList<>(local.activities());
+    for (CompletableFuture<byte[]> call : calls) {
+      byte[] answer = answer(call, TIMEOUT);
+      if (answer != null) {
+        all.addAll(BackendCodec.decodeActivities(answer));
+      }
+    }
+    return all;
+  }
+
+  public Optional<SessionActivity> find(int processId) {
+    NodeId node = nodeOf(processId);
+    List<SessionActivity> there = List.of();
+    if (transport.self().equals(node)) {
+      there = local.activities();
+    } else if (node != null) {
+      there = activitiesOf(node);
+    }
+    return there.stream().filter(session -> session.processId() == processId).findFirst();
+  }
+
+  private List<SessionActivity> activitiesOf(NodeId node) {
+    byte[] answer = ask(node, new BackendRequest.Activities(), TIMEOUT);
+    return answer == null ? List.of() : BackendCodec.decodeActivities(answer);
+  }
+
+  private @Nullable NodeId nodeOf(int processId) {
+    if (LocalBackends.isOf(transport.self(), processId)) {
+      return transport.self();
+    }
+    return members.all().stream()
+        .map(NodeDescriptor::id)
+        .filter(node -> LocalBackends.isOf(node, processId))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * A client's request to cancel, which may have come to any node; nobody is told what became of
+   * it.
+   */
+  public void cancel(int processId, int secretKey) {
+    NodeId node = nodeOf(processId);
+    if (transport.self().equals(node)) {
+      var _ = local.cancel(processId, secretKey);
+    } else if (node != null) {
+      byte[] message = BackendCodec.encode(new BackendRequest.Cancel(processId, secretKey));
+      transport.send(node, Channel.BACKENDS, message);
+    }
+  }
+
+  /** Ends the running statement of a session; false when there is no such session. */
+  public boolean cancel(int processId) {
+    NodeId node = nodeOf(processId);
+    return transport.self().equals(node)
+        ? local.cancel(processId, null)
+        : isDone(node, new BackendRequest.Cancel(processId, null), TIMEOUT);
+  }
+
+  /**
+   * Ends a session.
+   *
+   * @param wait for its end; zero: not at all
+   * @return false when there is no such session, or it has not ended in time
+   */
+  public boolean terminate(int processId, Duration wait) {
+    NodeId node = nodeOf(processId);
+    return transport.self().equals(node)
+        ? terminateHere(processId, wait)
+        : isDone(
+            node, new BackendRequest.Terminate(processId, wait.toMillis()), TIMEOUT.plus(wait));
+  }
+
+  private boolean terminateHere(int processId, Duration wait) {
+    CompletableFuture<Void> ended = local.terminate(processId);
+    if (ended == null || wait.isZero()) {
+      return ended != null;
+    }
+    try {
+      return clock.await(ended, wait);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  private boolean isDone(@Nullable NodeId node, BackendRequest request, Duration timeout) {
+    byte[] answer = node == null ? null : ask(node, request, timeout);
+    return answer != null && BackendCodec.decodeDone(answer);
+  }
+
+  private byte @Nullable [] ask(NodeId node, BackendRequest request, Duration timeout) {
+    return answer(
+        transport.call(node, Channel.BACKENDS, BackendCodec.encode(request), timeout), timeout);
+  }
+
+  private byte @Nullable [] answer(CompletableFuture<byte[]> call, Duration timeout) {
+    try {
+      if (clock.await(call, timeout.plusMillis(200)) && !call.isCompletedExceptionally()) {
+        return call.resultNow();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return null;
+  }
+
+  /** Serves channel BACKENDS. */
+  public Transport.Handler handler() {
+    return (_, payload, reply) -> {
+      switch (BackendCodec.decodeRequest(payload)) {
+        case BackendRequest.Activities _ -> reply.ok(BackendCodec.encode(local.activities()));
+        case BackendRequest.Question question -> questions.serve(question, reply);
+        case BackendRequest.Cancel(int processId, Integer secretKey) ->
+            reply.ok(BackendCodec.encode(local.cancel(processId, secretKey)));
+        case BackendRequest.Terminate(int processId, long waitMillis) ->
+            scheduler.spawn(
+                "terminate",
+                () ->
+                    reply.ok(
+                        BackendCodec.encode(
+                            terminateHere(processId, Duration.ofMillis(waitMillis)))));
+      }
+    };
+  }
+}

@@ -1,0 +1,318 @@
+package io.massifdb.sqlengine.state.monitor;
+
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.WaitEvent;
+import io.massifdb.kvapi.port.KeyLock;
+import io.massifdb.sqlengine.state.AdvisoryKeys;
+import io.massifdb.sqlengine.state.activity.SessionReport;
+import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.systemcatalog.state.Activity;
+import io.massifdb.systemcatalog.state.Activity.Party;
+import io.massifdb.systemcatalog.state.LockTarget;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins what gateways and leaseholders have said into PostgreSQL's picture of locks.
+ *
+ * <p>As there, a session that waits for a row is shown waiting for a transaction id: that of the
+ * holder, or of the waiter before it in the queue. A transaction that only reads has no id there.
+ */
+final class LockGraph {
+  static final String SHARE = "ShareLock";
+  private static final String KEY_SHARE = "AccessShareLock";
+  private static final String EXCLUSIVE = "ExclusiveLock";
+  private static final long XID_MASK = 0xFFFF_FFFFL;
+
+  private final List<SessionReport> sessions;
+  private final List<KeyLock> locks;
+  private final Map<TransactionId, SessionReport> owners = new TreeMap<>();
+  private final Map<TransactionId, Long> xids = new TreeMap<>();
+  private final Set<Long> takenXids = new HashSet<>();
+  private final Map<Integer, Blocked> blocked = new HashMap<>();
+  private final List<Activity.SessionStatus> statuses;
+
+  LockGraph(List<SessionReport> sessions, List<KeyLock> locks) {
+    this.sessions = sessions;
+    this.locks = locks;
+    for (SessionReport session : sessions) {
+      session.holding().advisory().forEach(id -> owners.put(id, session));
+      TransactionId id = session.holding().transaction();
+      if (id != null) {
+        owners.put(id, session);
+      }
+    }
+    owners.forEach((id, session) -> {
+      if (session.holding().rows() && id.equals(session.holding().transaction())) {
+        var _ = xid(id);
+      }
+    });
+    findBlocked();
+    this.statuses = sessions.stream().map(this::status).toList();
+  }
+
+  /**
+   * The low half of {@code txid_current()}, or the next number if an older transaction has that.
+   */
+  private long xid(TransactionId id) {
+    return xids.computeIfAbsent(
+        id,
+        _ -> {
+          long xid = id.begin().value() & XID_MASK;
+          while (!takenXids.add(xid)) {
+            xid = (xid + 1) & XID_MASK;
+          }
+          return xid;
+        });
+  }
+
+  static String virtualId(SessionReport session) {
+    SessionReport.Details details = session.details();
+    return session.pid() + "/" + (details == null ? 0 : details.transactions());
+  }
+
+  private void findBlocked() {
+    // The nodes do not answer at one moment: a session that rests by now waits for nothing.
+    Map<Integer, KeyLock> queued = new HashMap<>();
+    for (KeyLock lock : locks) {
+      SessionReport owner = owners.get(lock.transaction());
+      if (!lock.isHeld() && owner != null && isActive(owner)) {
+        queued.merge(owner.pid(), lock, (a, b) -> b.sinceMillis() < a.sinceMillis() ? b : a);
+      }
+    }
+    for (SessionReport session : sessions) {
+      KeyLock queue = withEarlierTries(queued.get(session.pid()), session);
+      Blocked found = queue == null ? TableBlocking.of(session, sessions) : onKey(queue);
+      if (found != null) {
+        blocked.put(session.pid(), found);
+      }
+    }
+  }
+
+  private static boolean isActive(SessionReport session) {
+    return session.activity().state().equals("active") || session.waiting().event() != null;
+  }
+
+  /** A range keeps a request for a few seconds only; the gateway knows of a longer wait. */
+  private static @Nullable KeyLock withEarlierTries(
+      @Nullable KeyLock queue, SessionReport session) {
+    WaitAccount.LongWait earlier = session.waiting().row();
+    if (earlier == null) {
+      return queue;
+    }
+    Contention last = earlier.contention();
+    if (queue != null) {
+      return queue.key().equals(last.key())
+          ? new KeyLock(
+              queue.transaction(),
+              queue.key(),
+              queue.strength(),
+              queue.blockers(),
+              earlier.sinceMillis())
+          : queue;
+    }
+    TransactionId holder = last.other();
+    TransactionId own =
+        Stream.concat(
+                Stream.ofNullable(session.holding().transaction()),
+                session.holding().advisory().stream())
+            .findFirst()
+            .orElse(null);
+    return holder == null || own == null
+        ? null
+        : new KeyLock(
+            own,
+            last.key(),
+            last.shared() ? LockStrength.SHARED : LockStrength.EXCLUSIVE,
+            List.of(holder),
+            earlier.sinceMillis());
+  }
+
+  private Blocked onKey(KeyLock queue) {
+    List<SessionReport> blockers = new ArrayList<>();
+    for (TransactionId id : queue.blockers()) {
+      SessionReport owner = owners.get(id);
+      if (owner != null && blockers.stream().noneMatch(it -> it.pid() == owner.pid())) {
+        blockers.add(owner);
+      }
+    }
+    LockTarget target = AdvisoryKeys.target(queue.key());
+    String mode = mode(queue);
+    return target instanceof LockTarget.Advisory
+        ? new Blocked(target, mode, queue.sinceMillis(), blockers, queue, target, mode)
+        : new Blocked(
+            target,
+            mode,
+            queue.sinceMillis(),
+            blockers,
+            queue,
+            new LockTarget.OnTransaction(xid(queue.blockers().getLast())),
+            SHARE);
+  }
+
+  private static String mode(KeyLock lock) {
+    return switch (lock.strength()) {
+      case KEY_SHARED -> KEY_SHARE;
+      case NONE, SPECULATIVE, SHARED -> SHARE;
+      case NO_KEY_EXCLUSIVE, EXCLUSIVE -> EXCLUSIVE;
+    };
+  }
+
+  // ---- what the views show
+
+  List<Activity.SessionStatus> sessions() {
+    return statuses;
+  }
+
+  List<Integer> blockersOf(int pid) {
+    Blocked wait = blocked.get(pid);
+    return wait == null ? List.of() : wait.blockers().stream().map(SessionReport::pid).toList();
+  }
+
+  private Activity.SessionStatus status(SessionReport session) {
+    Blocked wait = blocked.get(session.pid());
+    WaitEvent event = session.waiting().event();
+    String type = null;
+    String name = null;
+    if (wait != null) {
+      type = "Lock";
+      name = wait.shownAs().type();
+    } else if (event != null) {
+      type = event.type();
+      name = event.event();
+    } else if (!isActive(session)) {
+      type = "Client";
+      name = "ClientRead";
+    }
+    SessionReport.Details details = session.details();
+    TransactionId id = session.holding().transaction();
+    return new Activity.SessionStatus(
+        session.activity(),
+        details == null ? null : details.changedMicros(),
+        id == null ? null : xids.get(id),
+        type,
+        name,
+        details == null ? null : details.encryption(),
+        details == null || details.queryId() == 0 ? null : details.queryId());
+  }
+
+  List<Activity.LockStatus> locks() {
+    List<Activity.LockStatus> all = new ArrayList<>();
+    for (SessionReport session : sessions) {
+      if (session.details() != null && session.activity().transactionStartedMicros() != null) {
+        all.add(
+            lock(
+                new LockTarget.OnVirtualTransaction(virtualId(session)), EXCLUSIVE, session, null));
+      }
+      List<LockRequest> held = session.queued().locks().held();
+      // An older node tells only of its tables.
+      for (LockRequest each :
+          held.isEmpty()
+              ? Each.map(
+                  session.holding().tables(), it -> LockName.object(it.table()).in(it.mode()))
+              : held) {
+        if (QueueBlocking.isShown(each)) {
+          all.add(lock(QueueBlocking.target(each.name()), each.mode().text(), session, null));
+        }
+      }
+      Blocked wait = blocked.get(session.pid());
+      if (wait != null) {
+        all.add(lock(wait.shownAs(), wait.shownMode(), session, wait.sinceMillis() * 1000));
+      }
+    }
+    xids.forEach((id, xid) ->
+        all.add(lock(new LockTarget.OnTransaction(xid), EXCLUSIVE, owners.get(id), null)));
+    for (KeyLock lock : locks) {
+      // A lock without an owner is that of a job, or of a transaction that has just ended.
+      SessionReport owner = owners.get(lock.transaction());
+      LockTarget target = AdvisoryKeys.target(lock.key());
+      boolean isShown =
+          target instanceof LockTarget.Advisory
+              || (target instanceof LockTarget.OnRow row && row.tableId() != 0);
+      if (lock.isHeld() && owner != null && isShown) {
+        all.add(lock(target, mode(lock), owner, null));
+      }
+    }
+    return all.stream().distinct().toList();
+  }
+
+  private static Activity.LockStatus lock(
+      LockTarget target, String mode, @Nullable SessionReport owner, @Nullable Long waitMicros) {
+    return owner == null
+        ? new Activity.LockStatus(target, mode, null, null, waitMicros)
+        : new Activity.LockStatus(target, mode, owner.pid(), virtualId(owner), waitMicros);
+  }
+
+  /**
+   * @param search finds the statements that took the locks
+   */
+  List<Activity.LockWait> lockWaits(Function<List<Clue>, Map<Clue, Clue.Found>> search) {
+    List<Clue> clues = new ArrayList<>();
+    for (SessionReport session : sessions) {
+      Blocked wait = blocked.get(session.pid());
+      if (wait != null) {
+        clues.addAll(clues(wait));
+      }
+    }
+    Map<Clue, Clue.Found> found = search.apply(clues);
+    List<Activity.LockWait> waits = new ArrayList<>();
+    for (SessionReport session : sessions) {
+      Blocked wait = blocked.get(session.pid());
+      if (wait == null) {
+        continue;
+      }
+      Map<Integer, String> locking = new HashMap<>();
+      clues(wait).stream()
+          .flatMap(clue -> Stream.ofNullable(found.get(clue)))
+          .forEach(one -> locking.put(one.party().pid(), one.party().statement()));
+      if (wait.queue() == null) {
+        wait.blockers()
+            .forEach(it ->
+                locking.put(it.pid(), TableBlocking.lockingStatement(it, session, wait.target())));
+      }
+      long since = wait.sinceMillis() * 1000;
+      if (wait.blockers().isEmpty()) {
+        waits.add(
+            new Activity.LockWait(wait.target(), wait.mode(), since, party(session), null, null));
+      }
+      for (SessionReport blocker : wait.blockers()) {
+        waits.add(
+            new Activity.LockWait(
+                wait.target(),
+                wait.mode(),
+                since,
+                party(session),
+                party(blocker),
+                locking.get(blocker.pid())));
+      }
+    }
+    return waits;
+  }
+
+  private static List<Clue> clues(Blocked wait) {
+    KeyLock queue = wait.queue();
+    return queue == null
+        ? List.of()
+        : queue.blockers().stream()
+            .<Clue>map(id -> new Clue.Row(id, queue.key(), Clue.Act.LOCKS))
+            .toList();
+  }
+
+  private static Party party(SessionReport session) {
+    return new Party(session.pid(), session.activity().user(), session.activity().query());
+  }
+}

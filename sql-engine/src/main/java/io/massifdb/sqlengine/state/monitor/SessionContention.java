@@ -1,0 +1,240 @@
+package io.massifdb.sqlengine.state.monitor;
+
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lease.StaleCatalogException;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Contention;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.TableWait;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.state.AdvisoryKeys;
+import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.sqlengine.state.activity.ShownTransaction;
+import io.massifdb.sqlengine.state.contention.ConflictDetail;
+import io.massifdb.sqlengine.state.contention.ContentionLog;
+import io.massifdb.sqlengine.state.contention.Incident;
+import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.systemcatalog.state.Activity.Party;
+import io.massifdb.systemcatalog.state.LockTarget;
+import io.massifdb.txnlayer.DeadlockException;
+import io.massifdb.txnlayer.TransactionAbortedException;
+import io.massifdb.txnlayer.TransactionException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enters a session's waits and conflicts into the node's log, and tells the client of a conflict
+ * who caused it. Confined to the session's thread.
+ */
+public final class SessionContention {
+  /** Shorter waits for a lock are not logged. */
+  private static final long LOGGED_NANOS = 10_000_000;
+
+  /** A shorter wait for a table may end before its cause is found. */
+  private static final long LOGGED_TABLE_NANOS = 50_000_000;
+
+  /** A write that has waited so long may have outlived the lease with which it was sent. */
+  private static final long OUTLIVING_NANOS = 1_000_000_000;
+
+  /** How far the wall clocks of nodes are taken to differ. */
+  private static final long SKEW_MILLIS = 500;
+
+  /** A longer key is not kept; the log would hold on to too much. */
+  private static final int KEY_BYTES_MAX = 2048;
+
+  private final ContentionLog log;
+  private final TableWaitWatch tableWaits;
+  private final Clock clock;
+  private final ShownTransaction shown;
+
+  /** The statement's last wait for tables, until it is known whether it has failed by it. */
+  private @Nullable EndedWait lastTableWait;
+
+  private record EndedWait(Incident incident, boolean isLogged) {}
+
+  public SessionContention(
+      ContentionLog log, TableWaitWatch tableWaits, Clock clock, ShownTransaction shown) {
+    this.log = log;
+    this.tableWaits = tableWaits;
+    this.clock = clock;
+    this.shown = shown;
+  }
+
+  /** The result is to be closed when the wait ends. */
+  public Work.Scope waitsFor(TableWait tables) {
+    logTableWait();
+    Party party = shown.party();
+    LockRequest wanted = shown.wanted();
+    Key advisory =
+        wanted != null && wanted.name().isAdvisory() ? AdvisoryKeys.key(wanted.name()) : null;
+    long since = clock.monotonicNanos();
+    TableWaitWatch.Watched watched = tableWaits.watch(party.pid(), tables);
+    return () -> {
+      long nanos = clock.monotonicNanos() - since;
+      TableWaitWatch.Cause cause = watched.end();
+      // Who changes a table also waits for the nodes to take note, which is no lock.
+      boolean wasBlocked = cause.blocker() != null || tables.kind() == TableWait.Kind.USE;
+      lastTableWait =
+          new EndedWait(
+              new Incident(
+                  clock.wallMillis(),
+                  Incident.Kind.LOCK_WAIT,
+                  false,
+                  nanos,
+                  advisory,
+                  cause.table(),
+                  party,
+                  null,
+                  cause.blocker()),
+              wasBlocked && nanos >= LOGGED_TABLE_NANOS);
+    };
+  }
+
+  private void logTableWait() {
+    EndedWait ended = lastTableWait;
+    if (ended != null) {
+      lastTableWait = null;
+      if (ended.isLogged) {
+        log.add(ended.incident);
+      }
+    }
+  }
+
+  public void statementEnded() {
+    logTableWait();
+    logWaits(shown.waits().takeMet(), null);
+  }
+
+  /** The server hides the failure from the client, and tries again. */
+  public void retried(RuntimeException failure) {
+    Incident incident = incident(failure, true);
+    if (incident != null) {
+      log.add(incident);
+    }
+  }
+
+  /**
+   * The client is told of the failure.
+   *
+   * @param error what it would be told without the cause
+   */
+  public SqlException failed(
+      RuntimeException failure, SqlException error, Supplier<Rights> rights) {
+    Incident incident = incident(failure, false);
+    if (incident == null) {
+      return error;
+    }
+    if (incident.kind() == Incident.Kind.LOCK_NOT_AVAILABLE) {
+      log.add(incident); // NOWAIT wants its answer at once
+      return ConflictDetail.namingRelation(error, incident, rights);
+    }
+    Clue clue = incident.clue();
+    Incident known = clue == null ? incident : incident.with(log.search().find(List.of(clue)));
+    log.add(known);
+    boolean changed =
+        failure instanceof TransactionException it
+            && it.origin() == TransactionException.Origin.CHANGE;
+    return ConflictDetail.addTo(error, known, changed, rights.get());
+  }
+
+  /** Null when the failure is no conflict. */
+  private @Nullable Incident incident(RuntimeException failure, boolean retried) {
+    EndedWait ended = lastTableWait;
+    if (ended != null
+        && failure instanceof SqlException error
+        && error.state().equals(SqlState.LOCK_NOT_AVAILABLE)) {
+      lastTableWait = null;
+      return ended.incident.as(Incident.Kind.LOCK_NOT_AVAILABLE);
+    }
+    if (ended != null && failure instanceof DeadlockException && !shown.waits().hasWaitedForRow()) {
+      lastTableWait = null;
+      return ended.incident.as(Incident.Kind.DEADLOCK);
+    }
+    if (failure instanceof StaleCatalogException stale) {
+      long id = stale.objectId();
+      return ofDdl(retried, id, id == 0 ? List.of() : List.of(id));
+    }
+    if (!(failure instanceof TransactionException answer)) {
+      return null;
+    }
+    WaitAccount.Met met = shown.waits().takeMet();
+    Contention refused = met == null ? null : met.refused();
+    logWaits(met, answer.origin() == TransactionException.Origin.LOCK ? refused : null);
+    Incident.Kind conflict = Incident.Kind.SERIALIZATION_FAILURE;
+    return switch (answer.origin()) {
+      case CHANGE -> ofRow(conflict, retried, met == null ? null : met.changed());
+      case LOCK ->
+          ofRow(
+              answer instanceof DeadlockException
+                  ? Incident.Kind.DEADLOCK
+                  : Incident.Kind.LOCK_NOT_AVAILABLE,
+              retried,
+              refused);
+      case LEASE -> {
+        Contention longest = met == null ? null : met.longest();
+        // The time is that of the wait's own entry.
+        yield answer instanceof TransactionAbortedException
+                && longest != null
+                && longest.nanos() >= OUTLIVING_NANOS
+            ? ofRow(conflict, retried, longest.lasting(0))
+            : ofDdl(retried, 0, shown.tablesUsed());
+      }
+      case OTHER -> StatementErrors.isRetryable(answer) ? ofRow(conflict, retried, null) : null;
+    };
+  }
+
+  private void logWaits(WaitAccount.@Nullable Met met, @Nullable Contention except) {
+    if (met == null) {
+      return;
+    }
+    for (Contention wait : met.waits()) {
+      if (wait.nanos() >= LOGGED_NANOS && (except == null || !wait.key().equals(except.key()))) {
+        log.add(ofRow(Incident.Kind.LOCK_WAIT, false, wait));
+      }
+    }
+  }
+
+  private Incident ofRow(Incident.Kind kind, boolean retried, @Nullable Contention cause) {
+    long now = clock.wallMillis();
+    if (cause == null || cause.key().equals(Key.MIN)) {
+      return new Incident(now, kind, retried, 0, null, 0, shown.party(), null, null);
+    }
+    Key key = cause.key();
+    long table = new LockTarget.OnRow(key).tableId();
+    Party party = shown.lastUserOf(table);
+    if (key.length() > KEY_BYTES_MAX) {
+      return new Incident(now, kind, retried, cause.nanos(), null, table, party, null, null);
+    }
+    TransactionId other = cause.other();
+    Clue clue = other == null ? null : new Clue.Row(other, key, act(cause));
+    return new Incident(now, kind, retried, cause.nanos(), key, 0, party, clue, null);
+  }
+
+  private static Clue.Act act(Contention cause) {
+    if (cause.kind() == Contention.Kind.CHANGED) {
+      return Clue.Act.WRITES;
+    }
+    return cause.speculative() ? Clue.Act.SPECULATES : Clue.Act.LOCKS;
+  }
+
+  private Incident ofDdl(boolean retried, long objectId, List<Long> suspects) {
+    Clue clue =
+        suspects.isEmpty() ? null : new Clue.Ddl(suspects, shown.startedMillis() - SKEW_MILLIS);
+    return new Incident(
+        clock.wallMillis(),
+        Incident.Kind.SERIALIZATION_FAILURE,
+        retried,
+        0,
+        null,
+        objectId,
+        shown.party(),
+        clue,
+        null);
+  }
+}

@@ -1,0 +1,170 @@
+package io.massifdb.sqlengine.state.notification;
+
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings notifications to the sessions of this node that listen. They come from the {@link
+ * NotificationLog}; a word from the node where something was sent only says that it is worth
+ * looking, and a look every second makes up for words that were lost. Without listeners nothing is
+ * read and no thread runs. Thread-safe.
+ */
+public final class NotificationHub {
+  private static final Logger LOG = LoggerFactory.getLogger(NotificationHub.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  private final NotificationLog log;
+  private final Clock clock;
+  private final Scheduler scheduler;
+  private final Runnable tellOthers;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Set<Listener> listeners = new LinkedHashSet<>();
+  private long position;
+  private boolean running;
+  private volatile CompletableFuture<Boolean> news = new CompletableFuture<>();
+  private volatile boolean closed;
+
+  /** A session that listens on something. */
+  public interface Listener {
+    long databaseId();
+
+    /** How full its queue is, from 0 to 1. */
+    double usage();
+
+    /** Called in the order of the commits; must not block. */
+    void receive(List<Notification> notifications);
+  }
+
+  /**
+   * @param tellOthers makes the other nodes call {@link #look}; may fail silently
+   */
+  public NotificationHub(
+      TransactionCoordinator transactions, Clock clock, Scheduler scheduler, Runnable tellOthers) {
+    this.log = new NotificationLog(transactions);
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.tellOthers = tellOthers;
+  }
+
+  /** Sends with the commit of the transaction, which must follow at once. */
+  public void send(Transaction transaction, long databaseId, List<Notification> notifications) {
+    log.append(transaction, new NotificationBatch(databaseId, notifications));
+  }
+
+  /** Something was sent and committed here. */
+  public void sent() {
+    tellOthers.run();
+    look();
+  }
+
+  /** There may be something new. Never blocks. */
+  public void look() {
+    news.complete(true);
+  }
+
+  /** From now on; what committed before is not received. */
+  public void add(Listener listener) {
+    lock.lock();
+    try {
+      if (listeners.isEmpty()) {
+        position = log.last();
+      } else {
+        advance();
+      }
+      listeners.add(listener);
+      if (!running) {
+        running = true;
+        scheduler.spawn("notifications", scheduler.vital(this::run));
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  public void remove(Listener listener) {
+    lock.lock();
+    try {
+      listeners.remove(listener);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Brings everything that has committed, before it returns. */
+  public void catchUp() {
+    lock.lock();
+    try {
+      advance();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** The usage of the fullest listener, with everything that has committed. */
+  public double usage() {
+    lock.lock();
+    try {
+      advance();
+      return listeners.stream().mapToDouble(Listener::usage).max().orElse(0);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void advance() {
+    boolean more = !listeners.isEmpty();
+    while (more) {
+      NotificationLog.Read read = log.after(position);
+      for (NotificationBatch batch : read.batches()) {
+        for (Listener listener : listeners) {
+          if (listener.databaseId() == batch.databaseId()) {
+            listener.receive(batch.notifications());
+          }
+        }
+      }
+      position = read.position();
+      more = read.more();
+    }
+  }
+
+  private void run() {
+    while (mayGoOn()) {
+      try {
+        if (clock.await(news, INTERVAL)) {
+          news = new CompletableFuture<>();
+        }
+        catchUp();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        return;
+      } catch (RuntimeException e) {
+        LOG.debug("notifications not read", e);
+      }
+    }
+  }
+
+  private boolean mayGoOn() {
+    lock.lock();
+    try {
+      running = !closed && !listeners.isEmpty();
+      return running;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  public void close() {
+    closed = true;
+    look();
+  }
+}

@@ -1,0 +1,105 @@
+package io.massifdb.sqlengine.state.notification;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.StatementRetryException;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notifications in the order of their commits. {@code 03 30} holds the number of the last batch,
+ * {@code 03 31} + number the batches. A transaction that notifies locks the number until it has
+ * committed: that is what makes the order, and no reader can see a number before a lower one. The
+ * last {@value #KEPT} batches are kept; all readers are far ahead of that.
+ */
+final class NotificationLog {
+  static final int KEPT = 10_000;
+  private static final int READ_AT_ONCE = 100;
+  private static final Key LAST = Key.of(0x03, 0x30);
+  private static final Key BATCHES = Key.of(0x03, 0x31);
+
+  private final TransactionCoordinator transactions;
+
+  NotificationLog(TransactionCoordinator transactions) {
+    this.transactions = transactions;
+  }
+
+  /** The last thing a transaction does before its commit. */
+  void append(Transaction transaction, NotificationBatch batch) {
+    while (true) {
+      transaction.beginStatement();
+      try {
+        long number = number(transaction.get(LAST, LockStrength.EXCLUSIVE, WaitPolicy.WAIT)) + 1;
+        transaction.put(LAST, bytes(number), transaction.readTimestamp());
+        transaction.put(batchKey(number), batch.encode(), null);
+        if (number > KEPT) {
+          transaction.delete(batchKey(number - KEPT), null);
+        }
+        return;
+      } catch (StatementRetryException _) {
+        transaction.restartStatement();
+      }
+    }
+  }
+
+  /** The number of the last batch that committed before now. */
+  long last() {
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      reader.beginStatement();
+      return number(reader.get(LAST));
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  /** What came behind a batch, up to a bounded number; fewer than asked for when some are gone. */
+  Read after(long position) {
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      reader.beginStatement();
+      long last = number(reader.get(LAST));
+      long to = Math.min(last, position + READ_AT_ONCE);
+      List<Key> keys = new ArrayList<>();
+      for (long number = position + 1; number <= to; number++) {
+        keys.add(batchKey(number));
+      }
+      List<NotificationBatch> batches = new ArrayList<>();
+      if (!keys.isEmpty()) {
+        for (byte[] value : reader.get(keys)) {
+          if (value != null) {
+            batches.add(NotificationBatch.decode(value));
+          }
+        }
+      }
+      return new Read(Math.max(position, to), last > to, batches);
+    } finally {
+      reader.rollback();
+    }
+  }
+
+  /**
+   * @param position to read on from
+   * @param more there is more already
+   */
+  record Read(long position, boolean more, List<NotificationBatch> batches) {}
+
+  private static Key batchKey(long number) {
+    return Keys.append(BATCHES, bytes(number));
+  }
+
+  private static byte[] bytes(long value) {
+    return ByteBuffer.allocate(8).putLong(value).array();
+  }
+
+  private static long number(byte @Nullable [] value) {
+    return value == null ? 0 : ByteBuffer.wrap(value).getLong();
+  }
+}

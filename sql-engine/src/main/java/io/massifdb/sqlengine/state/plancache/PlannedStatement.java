@@ -1,0 +1,125 @@
+package io.massifdb.sqlengine.state.plancache;
+
+import io.massifdb.catalog.CatalogDependencies;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.execution.operator.PlanParts;
+import io.massifdb.execution.write.fastpath.PointWrite;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.planner.effects.EvaluationOrder;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlfrontend.bind.result.Access;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A plan that can be run again and again, by any session, as long as the catalog has the version it
+ * was made for, or a later one in which all that it depends on is the same.
+ *
+ * @param types of the result's columns
+ * @param declaredTypes the same types as a table would declare them, with COLLATE "C"
+ * @param columns names, types and origins of the result, in text format; empty when it gives no
+ *     rows
+ * @param pointWrite the statement as a write program, when it can be one
+ * @param tables that it may read or write
+ * @param accesses what whoever runs it must be allowed to do
+ * @param plainReads where it may take speculative locks
+ * @param order which nodes work row by row
+ * @param parts what its runs share
+ * @param statistics that it was planned with
+ * @param variants what it assumes about values, and the plans for others
+ */
+public record PlannedStatement(
+    PhysicalPlan plan,
+    List<Column> columns,
+    List<SqlType> parameterTypes,
+    boolean readOnly,
+    long catalogVersion,
+    CatalogDependencies dependencies,
+    @Nullable PointWrite pointWrite,
+    List<SqlType> types,
+    List<SqlType> declaredTypes,
+    Set<Long> tables,
+    PlanLocks locks,
+    List<Access> accesses,
+    PlainReads plainReads,
+    EvaluationOrder order,
+    PlanParts parts,
+    UsedStatistics statistics,
+    PlanVariants variants) {
+  public PlannedStatement {
+    accesses = List.copyOf(accesses);
+    tables = Collections.unmodifiableSortedSet(new TreeSet<>(tables));
+    types = List.copyOf(types);
+    columns = List.copyOf(columns);
+    parameterTypes = List.copyOf(parameterTypes);
+  }
+
+  /**
+   * The plan for this catalog: itself, moved to the catalog's version, or null when it is stale.
+   */
+  public @Nullable PlannedStatement in(CatalogSnapshot catalog) {
+    if (!statistics.areCurrent()) {
+      return null;
+    }
+    if (catalogVersion == catalog.version()) {
+      return this;
+    }
+    return dependencies.holdIn(catalog) ? with(catalog.version(), order, locks) : null;
+  }
+
+  /** See {@link EvaluationOrder#withBatchedWrites}. */
+  public PlannedStatement withBatchedWrites() {
+    return with(catalogVersion, order.withBatchedWrites(), locks);
+  }
+
+  /** Some nodes for partitions are made while the statement runs, so such plans keep nothing. */
+  public PlanParts partsForRun() {
+    return locks.hasPartitions() ? PlanParts.NONE : parts.forRun();
+  }
+
+  /** Such a statement takes no short way around the operators that write. */
+  public boolean writesRowByRow() {
+    return plan instanceof PhysicalPlan.Mutation && order.isRowByRow(plan);
+  }
+
+  public PlannedStatement with(PlanLocks others) {
+    return others.equals(locks) ? this : with(catalogVersion, order, others);
+  }
+
+  private PlannedStatement with(long version, EvaluationOrder newOrder, PlanLocks newLocks) {
+    return new PlannedStatement(
+        plan,
+        columns,
+        parameterTypes,
+        readOnly,
+        version,
+        dependencies,
+        pointWrite,
+        types,
+        declaredTypes,
+        tables,
+        newLocks,
+        accesses,
+        plainReads,
+        newOrder,
+        parts,
+        statistics,
+        variants);
+  }
+
+  /** Whether it meets row-level security, and so holds only for the role that it was made for. */
+  public boolean isPersonal() {
+    return Each.any(accesses, Access.OnPolicies.class::isInstance);
+  }
+
+  /** A query does even without columns; a change only with RETURNING. */
+  public boolean givesRows() {
+    return !columns.isEmpty()
+        || !(plan instanceof PhysicalPlan.Mutation || plan instanceof PhysicalPlan.WithSteps);
+  }
+}

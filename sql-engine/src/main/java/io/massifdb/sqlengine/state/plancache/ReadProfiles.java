@@ -1,0 +1,38 @@
+package io.massifdb.sqlengine.state.plancache;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.massifdb.sqlengine.state.AdvisoryKeys;
+import io.massifdb.txnlayer.speculation.ReadProfile;
+import io.massifdb.txnlayer.speculation.Speculation;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the sessions of a node have learnt about their reads. Each user has its own profiles: one
+ * who never writes is not taught to lock by those who do. Thread-safe.
+ */
+public final class ReadProfiles {
+  private static final int PROFILES_MAX = 10_000;
+
+  private final Cache<Key, Speculation.Target> targets =
+      Caffeine.newBuilder().maximumSize(PROFILES_MAX).executor(Runnable::run).build();
+
+  private record Key(long form, long tableId, int indexId, String user) {}
+
+  /**
+   * @param now of the monotonic clock
+   */
+  public List<Speculation.Target> of(PlainReads reads, String user, long now) {
+    List<Speculation.Target> found = new ArrayList<>(reads.indexes().size());
+    for (PlainReads.Index index : reads.indexes()) {
+      found.add(
+          targets.get(
+              new Key(reads.form(), index.tableId(), index.indexId(), user),
+              _ ->
+                  new Speculation.Target(
+                      index.span(), AdvisoryKeys.gate(index.tableId()), new ReadProfile(now))));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,49 @@
+package io.massifdb.sqlengine.state.plancache;
+
+import io.massifdb.catalog.name.CatalogCollations.Found;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.context.Variables;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// What a routine's names meant when a statement was planned. A plan outlives that call, and must
+/// not keep its values.
+public final class RecordedVariables implements Variables {
+  private final Map<List<String>, Found> found = new HashMap<>();
+  private final Map<String, StoredRows> relations = new HashMap<>();
+  private final Precedence precedence;
+  private final boolean allowsInlining;
+  private Variables live;
+
+  public RecordedVariables(Variables live) {
+    this.live = live;
+    this.precedence = live.precedence();
+    this.allowsInlining = live.allowsInlining();
+  }
+
+  public void endRecording() {
+    live = NONE;
+  }
+
+  @Override
+  public @Nullable Found find(List<String> name) {
+    return found.computeIfAbsent(name, live::find);
+  }
+
+  @Override
+  public @Nullable StoredRows relation(String name) {
+    return relations.computeIfAbsent(name, live::relation);
+  }
+
+  @Override
+  public Precedence precedence() {
+    return precedence;
+  }
+
+  @Override
+  public boolean allowsInlining() {
+    return allowsInlining;
+  }
+}

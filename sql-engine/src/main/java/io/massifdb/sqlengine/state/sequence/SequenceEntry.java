@@ -1,0 +1,72 @@
+package io.massifdb.sqlengine.state.sequence;
+
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.ddl.store.CatalogKeys;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored position of a sequence: the last value taken (8 bytes), an epoch (8), and the next
+ * value (8) while {@code is_called} is false. The epoch counts in its upper half how often the
+ * position was set, and in its lower half how often unused values were returned, so an entry does
+ * not repeat. Older nodes read and write the first field alone.
+ */
+final class SequenceEntry {
+  static final int CALLED_BYTES = 2 * Long.BYTES;
+
+  private SequenceEntry() {}
+
+  static byte[] encode(SequenceDescriptor sequence, SequencePosition position, long epoch) {
+    long value = position.value();
+    return position.called()
+        ? ByteBuffer.allocate(CALLED_BYTES).putLong(value).putLong(epoch).array()
+        : ByteBuffer.allocate(CALLED_BYTES + Long.BYTES)
+            .putLong(value - sequence.increment())
+            .putLong(epoch)
+            .putLong(value)
+            .array();
+  }
+
+  static SequencePosition position(SequenceDescriptor sequence, byte @Nullable [] entry) {
+    if (entry == null) {
+      return new SequencePosition(sequence.start(), false);
+    }
+    ByteBuffer fields = ByteBuffer.wrap(entry);
+    if (entry.length > CALLED_BYTES) {
+      return new SequencePosition(fields.getLong(CALLED_BYTES), false);
+    }
+    long last = fields.getLong();
+    boolean beforeFirst =
+        sequence.increment() > 0 ? last < sequence.minimum() : last > sequence.maximum();
+    // An older node stores "not called" as one step back.
+    return entry.length == Long.BYTES
+            && (beforeFirst || last == sequence.start() - sequence.increment())
+        ? new SequencePosition(last + sequence.increment(), false)
+        : new SequencePosition(last, true);
+  }
+
+  /** Null while {@code is_called} is false. */
+  static @Nullable Long lastValue(byte @Nullable [] entry) {
+    return entry == null || entry.length > CALLED_BYTES ? null : CatalogKeys.longValue(entry);
+  }
+
+  static long epoch(byte @Nullable [] entry) {
+    return entry == null || entry.length < CALLED_BYTES
+        ? 0
+        : ByteBuffer.wrap(entry).getLong(Long.BYTES);
+  }
+
+  static long afterSet(long epoch) {
+    return epoch + (1L << Integer.SIZE);
+  }
+
+  /** The count wraps without a carry, which would look like a set. */
+  static long afterReturn(long epoch) {
+    return (epoch & (-1L << Integer.SIZE)) | Integer.toUnsignedLong((int) epoch + 1);
+  }
+
+  static boolean wasSetBetween(long earlierEpoch, long laterEpoch) {
+    return (int) (laterEpoch >> Integer.SIZE) - (int) (earlierEpoch >> Integer.SIZE) > 0;
+  }
+}

@@ -1,0 +1,196 @@
+package io.massifdb.sqlengine.state.sequence;
+
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.MetaCounter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The positions of sequences, each one {@link SequenceEntry} in the system range. A node keeps no
+ * values in stock, so {@code setval} and the limits hold for all nodes at once. Sessions that wait
+ * for the same sequence share one write. Not transactional, as in PostgreSQL. Thread-safe.
+ */
+public final class SequenceStore {
+  /** Values that a caller may not need are limited to this fraction of those that are left. */
+  private static final long SPECULATION_DIVISOR = 16;
+
+  private static final long BLOCK_MAX = 1L << 40;
+  private static final int QUEUES_MAX = 10_000;
+
+  private final MetaEntries entries;
+  private final Map<Long, Waiters> queues = new ConcurrentHashMap<>();
+
+  /** The sessions of this node that wait for one sequence. */
+  private static final class Waiters {
+    /** Fair, so that those who were served leave before the next write begins. */
+    private final ReentrantLock lock = new ReentrantLock(true);
+
+    private final Queue<Demand> demands = new ConcurrentLinkedQueue<>();
+
+    /** The entry as last seen: a guess that saves a read. */
+    private volatile byte @Nullable [] entry;
+  }
+
+  private static final class Demand {
+    private final SequenceDescriptor sequence;
+    private final long needed;
+    private final long wanted;
+    private @Nullable SequenceBlock granted;
+
+    Demand(SequenceDescriptor sequence, long needed, long wanted) {
+      this.sequence = sequence;
+      this.needed = needed;
+      this.wanted = wanted;
+    }
+
+    long count(long room) {
+      return Math.clamp(
+          Math.max(needed, Math.min(wanted, room / SPECULATION_DIVISOR)), 1, BLOCK_MAX);
+    }
+  }
+
+  public SequenceStore(MetaEntries entries) {
+    this.entries = entries;
+  }
+
+  /**
+   * Reserves at least one value: {@code needed} unless the limit comes first, and up to {@code
+   * wanted} while many are left.
+   */
+  public SequenceBlock reserve(SequenceDescriptor sequence, long needed, long wanted) {
+    Waiters waiters = waiters(sequence);
+    Demand own = new Demand(sequence, needed, wanted);
+    waiters.demands.add(own);
+    waiters.lock.lock();
+    try {
+      while (own.granted == null) {
+        serve(waiters, sequence);
+      }
+      return own.granted;
+    } finally {
+      waiters.demands.remove(own);
+      waiters.lock.unlock();
+    }
+  }
+
+  private Waiters waiters(SequenceDescriptor sequence) {
+    if (queues.size() > QUEUES_MAX) {
+      queues.clear(); // nothing else forgets dropped sequences
+    }
+    return queues.computeIfAbsent(sequence.id(), _ -> new Waiters());
+  }
+
+  /** One attempt to serve all who wait with this definition of the sequence. */
+  private void serve(Waiters waiters, SequenceDescriptor sequence) {
+    Key key = CatalogKeys.sequence(sequence.id());
+    byte[] expected = waiters.entry;
+    if (expected == null || SequenceEntry.position(sequence, expected).room(sequence) == 0) {
+      expected = entries.get(key); // a guess must not report that the sequence is exhausted
+    }
+    SequencePosition position = SequenceEntry.position(sequence, expected);
+    long first = position.next(sequence);
+    long room = new SequencePosition(first, true).room(sequence);
+    List<Demand> demands = new ArrayList<>();
+    long count = 0;
+    for (Demand demand : waiters.demands) {
+      if (demand.granted == null && demand.sequence.equals(sequence)) {
+        demands.add(demand);
+        count += demand.count(room);
+      }
+    }
+    count = Math.min(count - 1, room) + 1;
+    long last = first + (count - 1) * sequence.increment();
+    boolean adds =
+        expected != null
+            && expected.length == SequenceEntry.CALLED_BYTES
+            && position.room(sequence) > 0;
+    MetaEntries.Outcome outcome =
+        entries.update(
+            key,
+            expected,
+            called(sequence, last, SequenceEntry.epoch(expected)),
+            adds ? addition(sequence, last - position.value()) : null);
+    if (!outcome.applied()) {
+      waiters.entry = outcome.found();
+      return;
+    }
+    SequenceBlock block =
+        new SequenceBlock(
+            sequence,
+            SequenceEntry.epoch(outcome.found()),
+            adds ? SequenceEntry.position(sequence, outcome.found()).next(sequence) : first,
+            count);
+    waiters.entry = called(sequence, block.lastReserved(), block.epoch());
+    for (Demand demand : demands) {
+      if (block.remaining() > 0) {
+        demand.granted = block.split(demand.count(room));
+      }
+    }
+  }
+
+  /** Applies wherever the sequence stands, if the distance still fits before its limit. */
+  private static MetaCounter addition(SequenceDescriptor sequence, long distance) {
+    return sequence.increment() > 0
+        ? new MetaCounter(Long.MIN_VALUE, sequence.maximum() - distance, true)
+        : new MetaCounter(sequence.minimum() - distance, Long.MAX_VALUE, true);
+  }
+
+  /** Returns the unused values of a block, unless the sequence has moved since. */
+  public void release(SequenceBlock block) {
+    if (block.remaining() == 0) {
+      return;
+    }
+    SequenceDescriptor sequence = block.sequence();
+    byte[] shortened = called(sequence, block.lastUsed(), SequenceEntry.afterReturn(block.epoch()));
+    if (entries.compareAndSetOnce(
+        CatalogKeys.sequence(sequence.id()),
+        called(sequence, block.lastReserved(), block.epoch()),
+        shortened)) {
+      waiters(sequence).entry = shortened;
+    }
+  }
+
+  /**
+   * Takes effect once, even if an answer is lost: a second time, it would give again the values
+   * that others took in between.
+   */
+  public void set(SequenceDescriptor sequence, SequencePosition position) {
+    Key key = CatalogKeys.sequence(sequence.id());
+    MetaCounter anywhere = new MetaCounter(Long.MIN_VALUE, Long.MAX_VALUE, false);
+    byte[] present = entries.get(key);
+    long began = SequenceEntry.epoch(present);
+    // If it was another session that set it meanwhile, this call counts as made just before.
+    while (!SequenceEntry.wasSetBetween(began, SequenceEntry.epoch(present))) {
+      long epoch = SequenceEntry.afterSet(SequenceEntry.epoch(present));
+      byte[] entry = SequenceEntry.encode(sequence, position, epoch);
+      if (entries.update(key, present, entry, anywhere).applied()) {
+        waiters(sequence).entry = entry;
+        return;
+      }
+      present = entries.get(key);
+    }
+  }
+
+  public SequencePosition position(SequenceDescriptor sequence) {
+    return SequenceEntry.position(sequence, entries.get(CatalogKeys.sequence(sequence.id())));
+  }
+
+  /** The last value that any node took; null if none since the start or restart. */
+  public @Nullable Long last(long sequenceId) {
+    return SequenceEntry.lastValue(entries.get(CatalogKeys.sequence(sequenceId)));
+  }
+
+  private static byte[] called(SequenceDescriptor sequence, long last, long epoch) {
+    return SequenceEntry.encode(sequence, new SequencePosition(last, true), epoch);
+  }
+}

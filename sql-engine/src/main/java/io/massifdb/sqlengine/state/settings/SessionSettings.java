@@ -1,0 +1,326 @@
+package io.massifdb.sqlengine.state.settings;
+
+import io.massifdb.catalog.descriptor.DefaultSetting;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.TextStyle;
+import io.massifdb.expression.datatype.search.Configurations;
+import io.massifdb.expression.datetime.DateStyle;
+import io.massifdb.expression.datetime.IntervalStyle;
+import io.massifdb.expression.ignored.PostgresSetting;
+import io.massifdb.expression.text.Quoting;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of one session with PostgreSQL's rules: SET lasts if the transaction commits, SET
+ * LOCAL until its end. Names with a dot are the client's own and may be anything. Confined to the
+ * session's thread.
+ */
+public final class SessionSettings {
+  private final Map<String, String> startup = new HashMap<>();
+  private final Map<String, String> values = new HashMap<>();
+  private BooleanSupplier superuser = () -> get("is_superuser").equals("on");
+  private UnaryOperator<String> searchConfigurations = UnaryOperator.identity();
+  private long version;
+  private TextStyle textStyle = TextStyle.DEFAULT;
+  private long textStyleVersion;
+
+  /** What to restore if the transaction rolls back, and what if it commits (SET LOCAL). */
+  private final Map<String, @Nullable String> onRollback = new LinkedHashMap<>();
+
+  private final Map<String, @Nullable String> onCommit = new LinkedHashMap<>();
+  private BiConsumer<String, String> report = (_, _) -> {};
+
+  /** {@code listener} gets name and value of each reported setting that changes. */
+  public void onChange(BiConsumer<String, String> listener) {
+    report = listener;
+  }
+
+  /** A value from the start-up message: what RESET returns to. */
+  public void startWith(String name, String value) {
+    SettingDefinition definition = definition(name);
+    String shown = definition == null ? value : definition.normalise(value);
+    startup.put(key(name), shown);
+    values.put(key(name), shown);
+    version++;
+  }
+
+  /** A fact of the session, such as {@code is_superuser}, or a default that the node gives. */
+  public void fix(String name, String value) {
+    startup.put(key(name), value);
+    values.put(key(name), value);
+    version++;
+  }
+
+  public String get(String name) {
+    String value = find(name);
+    if (value == null) {
+      throw unknown(name);
+    }
+    return value;
+  }
+
+  /** Null when there is no such setting. */
+  public @Nullable String find(String name) {
+    SettingDefinition definition = definition(name);
+    if (definition == null) {
+      return values.get(key(name));
+    }
+    String value = values.get(definition.key());
+    return value != null ? value : definition.defaultValue();
+  }
+
+  /** The value with its unit, as SHOW prints it. */
+  public String show(String name) {
+    String value = get(name);
+    SettingDefinition definition = definition(name);
+    if (definition != null && definition.kind() == SettingDefinition.Kind.POSTGRES) {
+      return definition.postgres().show(value);
+    }
+    String unit = definition == null ? null : definition.unit();
+    return unit == null || value.equals("0") ? value : withUnit(Long.parseLong(value), unit);
+  }
+
+  private static String withUnit(long value, String unit) {
+    if (unit.equals("ms")) {
+      if (value % 3_600_000 == 0) {
+        return value / 3_600_000 + "h";
+      }
+      if (value % 60_000 == 0) {
+        return value / 60_000 + "min";
+      }
+      return value % 1000 == 0 ? value / 1000 + "s" : value + "ms";
+    }
+    if (value % (1 << 20) == 0) {
+      return (value >> 20) + "GB";
+    }
+    return value % 1024 == 0 ? (value >> 10) + "MB" : value + unit;
+  }
+
+  /** The text of a value that SET gives in pieces. */
+  public static String joined(String name, List<String> values) {
+    return key(name).equals("search_path")
+        ? String.join(", ", values.stream().map(Quoting::identifier).toList())
+        : String.join(", ", values);
+  }
+
+  /** Unlike {@code is_superuser}, the answer follows rollbacks and SECURITY DEFINER. */
+  public void askForSuperuser(BooleanSupplier currentUser) {
+    superuser = currentUser;
+  }
+
+  /** {@code qualified} gives a text search configuration its schema, or fails if there is none. */
+  public void askForSearchConfigurations(UnaryOperator<String> qualified) {
+    searchConfigurations = qualified;
+  }
+
+  private void requireAllowed(String name, @Nullable String value) {
+    if (key(name).equals("session_replication_role") && !superuser.getAsBoolean()) {
+      PostgresSetting.requireNoReplicaRole(name, value);
+    }
+  }
+
+  /** The default or start-up value is taken for null. */
+  public void set(String name, @Nullable String value, boolean local) {
+    SettingDefinition definition = definition(name);
+    if (definition == null && !name.contains(".")) {
+      throw unknown(name);
+    }
+    requireAllowed(name, value);
+    if (value != null && definition != null && !maySet(name)) {
+      var _ = definition.normalise(value);
+      return;
+    }
+    String key = key(name);
+    String before = values.get(key);
+    String after;
+    if (value == null) {
+      after = startup.get(key);
+    } else if (key.equals(Configurations.SETTING)) {
+      after = searchConfigurations.apply(value);
+    } else {
+      after = definition == null ? value : definition.normalise(value, get(name));
+    }
+    if (!onRollback.containsKey(key)) {
+      onRollback.put(key, before);
+    }
+    if (local) {
+      if (!onCommit.containsKey(key)) {
+        onCommit.put(key, before);
+      }
+    } else {
+      onCommit.remove(key);
+    }
+    change(key, after);
+  }
+
+  /**
+   * The SET clause of a routine, under the setting's own name.
+   *
+   * @param given none for the present value
+   */
+  public DefaultSetting checked(String name, List<String> given) {
+    SettingDefinition definition = definition(name);
+    if (definition == null && !name.contains(".")) {
+      throw unknown(name);
+    }
+    if (!maySet(name)) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE, "permission denied to set parameter \"" + name + "\"");
+    }
+    String value = given.isEmpty() ? get(name) : joined(name, given);
+    requireAllowed(name, value);
+    if (definition != null) {
+      var _ = definition.normalise(value);
+    }
+    return new DefaultSetting(0, definition == null ? name : definition.name(), value);
+  }
+
+  /** Runs a routine under its SET clauses. Only a SET without LOCAL outlasts them. */
+  public <T extends @Nullable Object> T during(List<DefaultSetting> clauses, Supplier<T> work) {
+    List<Runnable> restorers = new ArrayList<>();
+    try {
+      for (DefaultSetting clause : clauses) {
+        String key = key(clause.name());
+        SettingDefinition definition = definition(key);
+        String before = values.get(key);
+        String value =
+            definition == null ? clause.value() : definition.normalise(clause.value(), get(key));
+        boolean undone = onRollback.containsKey(key);
+        boolean local = onCommit.containsKey(key);
+        change(key, value);
+        restorers.addFirst(() -> {
+          boolean setLocally = onCommit.containsKey(key);
+          if (!undone && onRollback.containsKey(key)) {
+            onRollback.put(key, before);
+          }
+          if (!local) {
+            onCommit.remove(key);
+          }
+          if (setLocally || value.equals(values.get(key))) {
+            change(key, before == null && definition == null ? "" : before);
+          }
+        });
+      }
+      return work.get();
+    } finally {
+      restorers.forEach(Runnable::run);
+    }
+  }
+
+  /** If not, {@link #set} only checks the value, and its caller warns. */
+  public boolean maySet(String name) {
+    return !PostgresSetting.needsSuperuser(name) || superuser.getAsBoolean();
+  }
+
+  public void resetAll() {
+    for (String name : Map.copyOf(values).keySet()) {
+      SettingDefinition definition = definition(name);
+      boolean changes = definition == null || definition.kind() != SettingDefinition.Kind.FIXED;
+      if (changes && !SettingDefinition.namesUser(name)) {
+        set(name, null, false);
+      }
+    }
+  }
+
+  /** For a savepoint: what puts the settings back to what they are now. */
+  public Runnable restorer() {
+    Map<String, String> then = Map.copyOf(values);
+    Map<String, @Nullable String> local = new LinkedHashMap<>(onCommit);
+    return () -> {
+      onRollback.keySet().forEach(key -> change(key, then.get(key)));
+      onCommit.clear();
+      onCommit.putAll(local);
+    };
+  }
+
+  /** Outside of a transaction block each statement ends one. */
+  public void transactionEnded(boolean committed) {
+    Map<String, @Nullable String> restore = new LinkedHashMap<>(committed ? onCommit : onRollback);
+    onCommit.clear();
+    onRollback.clear();
+    restore.forEach(this::change);
+  }
+
+  /** Whether {@code client_min_messages} lets a message of this severity through. */
+  public boolean wantsNotice(String severity) {
+    return severity.equals("INFO") || rank(severity) >= rank(get("client_min_messages"));
+  }
+
+  private static int rank(String level) {
+    return switch (level.toLowerCase(Locale.ROOT)) {
+      case "error" -> 4;
+      case "warning" -> 3;
+      case "notice", "info" -> 2;
+      case "log" -> 1;
+      default -> 0;
+    };
+  }
+
+  /** Grows whenever a value changes. */
+  public long version() {
+    return version;
+  }
+
+  /** Asked for with each value: made anew only when a setting has changed. */
+  public TextStyle textStyle() {
+    if (textStyleVersion != version) {
+      textStyleVersion = version;
+      textStyle =
+          new TextStyle(
+              Objects.requireNonNull(DateStyle.DEFAULT.with(get("DateStyle"))),
+              IntervalStyle.valueOf(get("IntervalStyle").toUpperCase(Locale.ROOT)),
+              get("bytea_output").equals("escape"),
+              Integer.parseInt(get("extra_float_digits")));
+    }
+    return textStyle;
+  }
+
+  private void change(String key, @Nullable String value) {
+    version++;
+    if (value == null) {
+      values.remove(key);
+    } else {
+      values.put(key, value);
+    }
+    SettingDefinition definition = definition(key);
+    if (definition != null && definition.reported()) {
+      report.accept(definition.name(), get(key));
+    }
+  }
+
+  /** All that are reported to a client at login, by name. */
+  public Map<String, String> reported() {
+    Map<String, String> reported = new LinkedHashMap<>();
+    for (SettingDefinition definition : SettingDefinition.all()) {
+      if (definition.reported()) {
+        reported.put(definition.name(), get(definition.name()));
+      }
+    }
+    return reported;
+  }
+
+  private static @Nullable SettingDefinition definition(String name) {
+    return SettingDefinition.find(name);
+  }
+
+  private static String key(String name) {
+    return name.toLowerCase(Locale.ROOT);
+  }
+
+  private static SqlException unknown(String name) {
+    return new SqlException(
+        SqlState.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"");
+  }
+}

@@ -1,0 +1,521 @@
+package io.massifdb.sqlengine.state.settings;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datatype.search.Configurations;
+import io.massifdb.expression.datetime.DateStyle;
+import io.massifdb.expression.datetime.IntervalStyle;
+import io.massifdb.expression.datetime.TimeZoneSetting;
+import io.massifdb.expression.function.trigram.Similarity;
+import io.massifdb.expression.ignored.PostgresSetting;
+import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.kvapi.trace.TraceParent;
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A run-time setting that SET, SHOW and {@code pg_settings} know.
+ *
+ * @param key the name in small letters
+ * @param reported told to the client whenever it changes (ParameterStatus)
+ * @param unit of a number without one: {@code ms}, {@code kB}; null for none
+ */
+public record SettingDefinition(
+    String name,
+    String key,
+    Kind kind,
+    String defaultValue,
+    boolean reported,
+    @Nullable String unit,
+    String description) {
+
+  public static final String SLOW_STATEMENTS = "log_min_duration_statement";
+  public static final String ROLE = "role";
+  public static final String SESSION = "session_authorization";
+  public static final String REPORT_TRANSACTION_TOKEN = "massif.report_transaction_token";
+  public static final String TRANSACTION_TOKEN = "massif.transaction_token";
+  public static final String PLAN_CACHE_MODE = "plan_cache_mode";
+  public static final String TRACE_PARENT = "traceparent";
+
+  /** What values are taken. */
+  enum Kind {
+    TEXT("string"),
+    BOOLEAN("bool"),
+    INTEGER("integer"),
+    ENCODING("string"),
+    TIME_ZONE("string"),
+    DATE_STYLE("string"),
+    INTERVAL_STYLE("enum"),
+    BYTEA_OUTPUT("enum"),
+    SEARCH_CONFIGURATION("string"),
+    FRACTION("real"),
+    FLOAT_DIGITS("integer"),
+    ISOLATION("enum"),
+    TRACE_PARENT("string"),
+    /** A {@link PostgresSetting}, which has a type of its own. */
+    POSTGRES("string"),
+    /** Known, shown, not changeable. */
+    FIXED("string");
+
+    private final String shownType;
+
+    Kind(String shownType) {
+      this.shownType = shownType;
+    }
+  }
+
+  private static final Map<String, SettingDefinition> ALL = new TreeMap<>();
+
+  /** As written here and in small letters: each statement asks for a dozen. */
+  private static final Map<String, SettingDefinition> BY_SPELLING = new HashMap<>();
+
+  static {
+    fixed("server_version", "15.20", true, "Server version");
+    fixed("server_version_num", "150020", false, "Server version as a number");
+    fixed("server_encoding", "UTF8", true, "Server encoding");
+    fixed("integer_datetimes", "on", true, "Dates are integers");
+    fixed("in_hot_standby", "off", true, "Never a standby");
+    fixed("is_superuser", "on", true, "Whether the user is a superuser");
+    define("session_authorization", Kind.TEXT, "massif", true, null, "The session's user");
+    define("role", Kind.TEXT, "none", false, null, "In whose name the session acts");
+    fixed("max_identifier_length", "63", false, "Longest identifier in bytes");
+    fixed("max_index_keys", "32", false, "Most columns of an index");
+    fixed("block_size", "8192", false, "Kept for clients that ask");
+    fixed("lc_collate", "C.UTF-8", false, "Collation: code points");
+    fixed("lc_ctype", "C.UTF-8", false, "Character classes");
+    fixed("wal_level", "logical", false, "Changes can always be streamed");
+    fixed("data_directory_mode", "0700", false, "Kept for clients that ask");
+    fixed("max_connections", "1000", false, "Most connections of a node");
+    fixed("max_prepared_transactions", "0", false, "No prepared transactions");
+    fixed("ssl", "off", false, "Whether TLS is on");
+    define("client_encoding", Kind.ENCODING, "UTF8", true, null, "Encoding of the client");
+    define("DateStyle", Kind.DATE_STYLE, "ISO, MDY", true, null, "Form of dates");
+    define("IntervalStyle", Kind.INTERVAL_STYLE, "postgres", true, null, "Form of intervals");
+    define("TimeZone", Kind.TIME_ZONE, "UTC", true, null, "Time zone of the session");
+    define("application_name", Kind.TEXT, "", true, null, "Name the client gives itself");
+    define(
+        "standard_conforming_strings",
+        Kind.BOOLEAN,
+        "on",
+        true,
+        null,
+        "Off: a backslash escapes in every string that the client sends");
+    define(
+        "default_transaction_read_only",
+        Kind.BOOLEAN,
+        "off",
+        true,
+        null,
+        "New transactions only read");
+    define(
+        "default_transaction_isolation",
+        Kind.ISOLATION,
+        "serializable",
+        false,
+        null,
+        "Level of new transactions");
+    define("default_transaction_deferrable", Kind.BOOLEAN, "off", false, null, "No effect");
+    define(
+        "transaction_isolation",
+        Kind.ISOLATION,
+        "serializable",
+        false,
+        null,
+        "Level of this transaction");
+    define(
+        "transaction_read_only", Kind.BOOLEAN, "off", false, null, "This transaction only reads");
+    define(
+        "search_path",
+        Kind.TEXT,
+        "\"$user\", public",
+        false,
+        null,
+        "Schemas looked through for names");
+    define("client_min_messages", Kind.TEXT, "notice", false, null, "Least notice that is sent");
+    define(
+        "extra_float_digits", Kind.FLOAT_DIGITS, "1", false, null, "Shortest exact text above 0");
+    define(
+        Configurations.SETTING,
+        Kind.SEARCH_CONFIGURATION,
+        Configurations.DEFAULT,
+        false,
+        null,
+        "Configuration of text search functions that name none");
+    for (Similarity measure : Similarity.values()) {
+      define(
+          measure.setting(),
+          Kind.FRACTION,
+          measure.defaultThreshold(),
+          false,
+          null,
+          "Least similarity that the operator accepts");
+    }
+    define("bytea_output", Kind.BYTEA_OUTPUT, "hex", false, null, "Form of bytea");
+    define(
+        "statement_timeout",
+        Kind.INTEGER,
+        "0",
+        false,
+        "ms",
+        "Longest time of a statement; 0 = none");
+    define(
+        "transaction_timeout",
+        Kind.INTEGER,
+        "0",
+        false,
+        "ms",
+        "Longest time of a transaction, after which the session ends; 0 = none");
+    define(
+        "idle_session_timeout",
+        Kind.INTEGER,
+        "0",
+        false,
+        "ms",
+        "Longest idle time outside a transaction, after which the session ends; 0 = none");
+    define(
+        REPORT_TRANSACTION_TOKEN,
+        Kind.BOOLEAN,
+        "off",
+        false,
+        null,
+        "Tell the token of a transaction as soon as it has one");
+    fixed(TRANSACTION_TOKEN, "", false, "Token of this transaction, once it has written");
+    define("lock_timeout", Kind.INTEGER, "0", false, "ms", "Longest wait for a lock; 0 = none");
+    define(
+        "idle_in_transaction_session_timeout",
+        Kind.INTEGER,
+        "0",
+        false,
+        "ms",
+        "Longest idle time in a transaction, after which the session ends; 0 = none");
+    define(
+        "check_function_bodies",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Check the body of a routine when it is defined");
+    define("synchronize_seqscans", Kind.BOOLEAN, "on", false, null, "No effect");
+    define(
+        "row_security",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "When off, a statement that policies would restrict fails");
+    define("synchronous_commit", Kind.TEXT, "on", false, null, "Commits are always durable");
+    define("xmloption", Kind.TEXT, "content", false, null, "No effect");
+    define("default_tablespace", Kind.TEXT, "", false, null, "No effect");
+    define("default_table_access_method", Kind.TEXT, "heap", false, null, "No effect");
+    define(
+        "work_mem",
+        Kind.INTEGER,
+        "65536",
+        false,
+        "kB",
+        "Memory of one sort or hash table before it goes to disk; at most a quarter of"
+            + " query_memory_limit");
+    define(
+        "query_memory_limit",
+        Kind.INTEGER,
+        "262144",
+        false,
+        "kB",
+        "Memory of one query, above which it ends");
+    define("geqo", Kind.BOOLEAN, "on", false, null, "No effect");
+    define("jit", Kind.BOOLEAN, "off", false, null, "No effect");
+    define(
+        "join_reorder_limit", Kind.INTEGER, "8", false, null, "Joins above are ordered greedily");
+    define("enable_indexscan", Kind.BOOLEAN, "on", false, null, "Secondary indexes may be read");
+    for (String name :
+        List.of("seqscan", "indexonlyscan", "bitmapscan", "sort", "hashagg", "nestloop")) {
+      define("enable_" + name, Kind.BOOLEAN, "on", false, null, "No effect");
+    }
+    define("enable_hashjoin", Kind.BOOLEAN, "on", false, null, "Joins may hash");
+    define(
+        "enable_mergejoin",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Joins may read inputs side by side that come in the order of the keys");
+    define(
+        "enable_lookupjoin",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Joins may fetch rows of the right side by their keys");
+    define(
+        "enable_rowgoal",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Joins, groups and windows may be planned to stop early for a LIMIT");
+    define(
+        "enable_decorrelation",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Correlated sub-queries may become joins");
+    define(
+        "enable_partialaggregate",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Ranges may aggregate their rows before they answer");
+    define(
+        "enable_flows",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Joins, sorts and aggregations may run on the nodes of a scan");
+    define("flow_min_rows", Kind.INTEGER, "10000", false, null, "Scans of fewer rows get no flows");
+    define(
+        "shuffle_min_rows",
+        Kind.INTEGER,
+        "50000",
+        false,
+        null,
+        "Joins with a side of fewer rows, and fewer groups, get no shuffle");
+    define(
+        "auto_parameterize",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Simple statements that differ in constants only share a plan");
+    define(
+        "speculative_locks",
+        Kind.BOOLEAN,
+        "on",
+        false,
+        null,
+        "Plain reads in a transaction lock rows that are likely to be changed next");
+    define("range_split_bytes", Kind.INTEGER, "67108864", false, null, "No effect");
+    for (PostgresSetting setting : PostgresSetting.all()) {
+      String description =
+          setting.supported() == null ? "No effect" : "Other behaviour is not supported";
+      define(
+          setting.name(),
+          Kind.POSTGRES,
+          setting.defaultValue(),
+          false,
+          setting.unit(),
+          description);
+      if (!setting.isListed()) {
+        ALL.remove(setting.name());
+      }
+    }
+    define(
+        SLOW_STATEMENTS,
+        Kind.POSTGRES,
+        "-1",
+        false,
+        "ms",
+        "Log statements that take so long; -1 = none. Superusers only");
+    define(
+        PLAN_CACHE_MODE,
+        Kind.POSTGRES,
+        "auto",
+        false,
+        null,
+        "Whether plans depend on the values of parameters: auto, force_generic_plan or"
+            + " force_custom_plan");
+    define(
+        TRACE_PARENT,
+        Kind.TRACE_PARENT,
+        "",
+        false,
+        null,
+        "W3C trace context that statements continue");
+  }
+
+  private static void fixed(String name, String value, boolean reported, String description) {
+    define(name, Kind.FIXED, value, reported, null, description);
+  }
+
+  private static void define(
+      String name,
+      Kind kind,
+      String value,
+      boolean reported,
+      @Nullable String unit,
+      String description) {
+    String key = name.toLowerCase(Locale.ROOT);
+    SettingDefinition defined =
+        new SettingDefinition(name, key, kind, value, reported, unit, description);
+    ALL.put(key, defined);
+    BY_SPELLING.put(key, defined);
+    BY_SPELLING.put(name, defined);
+  }
+
+  /** In the order of their names. */
+  public static List<SettingDefinition> all() {
+    return List.copyOf(ALL.values());
+  }
+
+  public static @Nullable SettingDefinition find(String name) {
+    SettingDefinition found = BY_SPELLING.get(name);
+    return found != null ? found : BY_SPELLING.get(name.toLowerCase(Locale.ROOT));
+  }
+
+  /** For the kind {@link Kind#POSTGRES}. */
+  PostgresSetting postgres() {
+    return Objects.requireNonNull(PostgresSetting.find(name));
+  }
+
+  String shownType() {
+    return kind == Kind.POSTGRES ? postgres().type() : kind.shownType;
+  }
+
+  /** The value as it will be shown; 22023 when it is not one. */
+  String normalise(String value) {
+    return normalise(value, defaultValue);
+  }
+
+  /** The same where it has a present value, of which {@code DateStyle} keeps what is not said. */
+  String normalise(String value, String present) {
+    return switch (kind) {
+      case TEXT -> value;
+      case BOOLEAN -> bool(value);
+      case INTEGER -> integer(value);
+      case POSTGRES -> postgres().normalise(value);
+      case ENCODING -> encoding(value);
+      case TRACE_PARENT -> traceParent(value);
+      case TIME_ZONE -> TimeZoneSetting.parse(value).name();
+      case DATE_STYLE -> dateStyle(value, present);
+      case SEARCH_CONFIGURATION -> Configurations.qualified(value);
+      case FRACTION -> fraction(value);
+      case BYTEA_OUTPUT -> oneOf(value, "hex", "escape");
+      case FLOAT_DIGITS -> floatDigits(value);
+      case INTERVAL_STYLE -> intervalStyle(value);
+      case ISOLATION ->
+          oneOf(value, "serializable", "repeatable read", "read committed", "read uncommitted");
+      case FIXED ->
+          throw new SqlException(
+              SqlState.CANT_CHANGE_RUNTIME_PARAM, "parameter \"" + name + "\" cannot be changed");
+    };
+  }
+
+  private String bool(String value) {
+    return switch (value.toLowerCase(Locale.ROOT)) {
+      case "on", "true", "yes", "1", "t", "y" -> "on";
+      case "off", "false", "no", "0", "f", "n" -> "off";
+      default ->
+          throw new SqlException(
+              SqlState.INVALID_PARAMETER_VALUE,
+              "parameter \"" + name + "\" requires a Boolean value");
+    };
+  }
+
+  private String integer(String value) {
+    String digits = value.strip();
+    long factor = 1;
+    if (unit != null) {
+      for (Map.Entry<String, Long> known : factors(unit).entrySet()) {
+        if (digits.endsWith(known.getKey())) {
+          digits = digits.substring(0, digits.length() - known.getKey().length()).strip();
+          factor = known.getValue();
+          break;
+        }
+      }
+    }
+    try {
+      return Long.toString(Math.multiplyExact(Long.parseLong(digits), factor));
+    } catch (NumberFormatException | ArithmeticException _) {
+      throw invalid(value);
+    }
+  }
+
+  /** Longer suffixes first, so that {@code ms} is not read as {@code s}. */
+  private static Map<String, Long> factors(String unit) {
+    Map<String, Long> factors = new java.util.LinkedHashMap<>();
+    if (unit.equals("ms")) {
+      factors.put("ms", 1L);
+      factors.put("min", 60_000L);
+      factors.put("s", 1000L);
+      factors.put("h", 3_600_000L);
+      factors.put("d", 86_400_000L);
+    } else {
+      factors.put("kB", 1L);
+      factors.put("MB", 1024L);
+      factors.put("GB", 1024L * 1024);
+    }
+    return factors;
+  }
+
+  private String intervalStyle(String value) {
+    if (Arrays.stream(IntervalStyle.values())
+        .noneMatch(style -> style.name().equalsIgnoreCase(value))) {
+      throw invalid(value);
+    }
+    return value.toLowerCase(Locale.ROOT);
+  }
+
+  private String traceParent(String value) {
+    if (!value.isEmpty() && TraceParent.parse(value) == null) {
+      throw invalid(value);
+    }
+    return value;
+  }
+
+  private String encoding(String value) {
+    return TextEncoding.named(value, invalid(value).message()).name();
+  }
+
+  private String dateStyle(String value, String present) {
+    DateStyle style = DateStyle.DEFAULT.with(present);
+    DateStyle changed = style == null ? null : style.with(value);
+    if (changed == null) {
+      throw invalid(value);
+    }
+    return changed.toString();
+  }
+
+  private String fraction(String value) {
+    if (!value.strip().matches("([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE]-?[0-9]{1,2})?")
+        || Double.parseDouble(value) > 1) {
+      throw invalid(value);
+    }
+    return new BigDecimal(value.strip()).stripTrailingZeros().toPlainString();
+  }
+
+  private String floatDigits(String value) {
+    long digits = Long.parseLong(integer(value));
+    if (digits < -15 || digits > 3) {
+      throw invalid(value);
+    }
+    return Long.toString(digits);
+  }
+
+  private String oneOf(String value, String... words) {
+    String word = value.toLowerCase(Locale.ROOT);
+    if (!List.of(words).contains(word)) {
+      throw invalid(value);
+    }
+    return word;
+  }
+
+  private SqlException invalid(String value) {
+    return new SqlException(
+        SqlState.INVALID_PARAMETER_VALUE,
+        "invalid value for parameter \"" + name + "\": \"" + value + "\"");
+  }
+
+  /** Whether a setting is one of those that say who the user is. */
+  public static boolean namesUser(String name) {
+    return name.equalsIgnoreCase(ROLE) || name.equalsIgnoreCase(SESSION);
+  }
+}

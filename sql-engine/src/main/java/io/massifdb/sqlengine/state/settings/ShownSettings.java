@@ -1,0 +1,37 @@
+package io.massifdb.sqlengine.state.settings;
+
+import io.massifdb.expression.ignored.PostgresSetting;
+import io.massifdb.systemcatalog.state.SystemState.Setting;
+import java.util.List;
+
+/** The settings as {@code pg_settings} lists them. */
+public final class ShownSettings {
+  private ShownSettings() {}
+
+  /** With their defaults, in the order of their names. */
+  public static List<Setting> all() {
+    return of(new SessionSettings());
+  }
+
+  public static List<Setting> of(SessionSettings session) {
+    return SettingDefinition.all().stream()
+        .map(definition ->
+            new Setting(
+                definition.name(),
+                session.get(definition.name()),
+                definition.unit(),
+                "Client Connection Defaults",
+                definition.description(),
+                context(definition),
+                definition.shownType(),
+                definition.defaultValue()))
+        .toList();
+  }
+
+  private static String context(SettingDefinition definition) {
+    if (definition.kind() == SettingDefinition.Kind.FIXED) {
+      return "internal";
+    }
+    return PostgresSetting.needsSuperuser(definition.name()) ? "superuser" : "user";
+  }
+}

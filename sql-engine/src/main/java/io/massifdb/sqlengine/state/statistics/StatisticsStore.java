@@ -1,0 +1,159 @@
+package io.massifdb.sqlengine.state.statistics;
+
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.ddl.store.StatisticsKeys;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.planner.Statistics;
+import io.massifdb.planner.statistics.StatisticsCodec;
+import io.massifdb.planner.statistics.TableStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statistics of all tables. They lie in the system area, where every node writes what it
+ * collected; each node plans with a copy in memory that it refreshes now and then, so asking costs
+ * nothing. Also counts the rows that statements of this node changed. That tells when a table is to
+ * be analysed again, and lets the planner see a table grow until then. Thread-safe.
+ */
+public final class StatisticsStore {
+  /** For more tables than this, one scan is cheaper than a read of each. */
+  private static final int SINGLE_READS_MAX = 8;
+
+  private final MetaEntries entries;
+  private final Map<Long, TableState> tables = new ConcurrentHashMap<>();
+  private final AtomicLong version = new AtomicLong();
+
+  public StatisticsStore(MetaEntries entries) {
+    this.entries = entries;
+  }
+
+  /** What the last analysis found. */
+  public TableStatistics table(long tableId) {
+    TableState table = tables.get(tableId);
+    TableStatistics analyzed = table == null ? null : table.analyzed();
+    return analyzed == null ? TableStatistics.UNKNOWN : analyzed;
+  }
+
+  /** The same, corrected for tables that have grown since. */
+  public Statistics forPlanner() {
+    return new Statistics() {
+      @Override
+      public TableStatistics table(long tableId) {
+        TableState table = tables.get(tableId);
+        return table == null ? TableStatistics.UNKNOWN : table.current();
+      }
+
+      @Override
+      public long version() {
+        return version.get();
+      }
+    };
+  }
+
+  private TableState state(long tableId) {
+    return tables.computeIfAbsent(tableId, _ -> new TableState());
+  }
+
+  /** Makes new statistics of a table known. Blocks for a consensus round. */
+  public void put(long tableId, TableStatistics statistics) {
+    byte[] encoded = StatisticsCodec.encode(statistics);
+    TableState table = state(tableId);
+    table.restartCounts();
+    entries.put(StatisticsKeys.table(tableId), encoded);
+    table.replace(encoded, statistics);
+    version.incrementAndGet();
+  }
+
+  public boolean isKnown(long tableId) {
+    TableState table = tables.get(tableId);
+    return table != null && table.analyzed() != null;
+  }
+
+  /** Those with statistics or with counts. */
+  public List<Long> trackedTables() {
+    return tables.keySet().stream().sorted().toList();
+  }
+
+  /** Removes the statistics of a table. Its count of changes stays, and makes it due again. */
+  public void remove(long tableId) {
+    Key key = StatisticsKeys.table(tableId);
+    byte[] stored = entries.get(key);
+    if (stored == null || entries.compareAndRemove(key, stored)) {
+      adopt(tableId, null);
+    }
+  }
+
+  /** The table is not in the catalog. Its counts stay while a transaction may be creating it. */
+  public void drop(long tableId) {
+    if (isKnown(tableId)) {
+      remove(tableId);
+    }
+    tables.computeIfPresent(tableId, (_, table) -> table.isBeingLoaded() ? table : null);
+  }
+
+  /** Reads what another node wrote about these tables. */
+  public void reload(List<Long> tableIds) {
+    if (tableIds.size() > SINGLE_READS_MAX) {
+      refresh();
+      return;
+    }
+    for (long tableId : tableIds) {
+      adopt(tableId, entries.get(StatisticsKeys.table(tableId)));
+    }
+  }
+
+  /** Reads what other nodes wrote. */
+  public void refresh() {
+    Set<Long> absent = new TreeSet<>(tables.keySet());
+    absent.removeIf(id -> !isKnown(id));
+    for (KeyValue entry : entries.scan(StatisticsKeys.TABLES)) {
+      long tableId = StatisticsKeys.tableId(entry.key());
+      absent.remove(tableId);
+      adopt(tableId, entry.value());
+    }
+    absent.forEach(id -> adopt(id, null));
+  }
+
+  /** Keeps the object that plans know if nothing has changed. */
+  private void adopt(long tableId, byte @Nullable [] stored) {
+    TableState table = state(tableId);
+    if (table.isStoredAs(stored)) {
+      return;
+    }
+    if (stored != null) {
+      table.restartCounts();
+    }
+    table.replace(stored, stored == null ? null : StatisticsCodec.decode(stored));
+    version.incrementAndGet();
+  }
+
+  /**
+   * Counts written rows.
+   *
+   * @param changed committed rows that were inserted, updated or deleted
+   * @param added committed rows by which the table has grown
+   * @param uncommitted the change in the number of rows that open transactions have added
+   */
+  public void count(long tableId, long changed, long added, long uncommitted) {
+    if (state(tableId).count(changed, added, uncommitted)) {
+      version.incrementAndGet();
+    }
+  }
+
+  /** Another node has analysed the table. */
+  public void restartCounts(long tableId) {
+    state(tableId).restartCounts();
+  }
+
+  /** Tables of which so much changed that they are to be looked at again, in order. */
+  public List<Long> due() {
+    return Each.filter(trackedTables(), id -> state(id).isDue());
+  }
+}

@@ -1,0 +1,122 @@
+package io.massifdb.sqlengine.state.statistics;
+
+import io.massifdb.planner.statistics.TableStatistics;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node knows of one table: its last analysis, and the rows that this node's sessions have
+ * written since. Thread-safe.
+ */
+final class TableState {
+  private static final long CHANGES_MIN = 500;
+  private static final double CHANGES_SHARE = 0.1;
+
+  /** A table that grew by fewer rows is cheap to read by any plan. */
+  private static final long GROWTH_MIN = 250;
+
+  /** Rows that committed transactions inserted, updated or deleted. */
+  private final AtomicLong changed = new AtomicLong();
+
+  /** Rows that committed transactions inserted, less those that they deleted. */
+  private final AtomicLong added = new AtomicLong();
+
+  /** The same for open transactions. An analysis does not see these rows, so they outlast it. */
+  private final AtomicLong uncommitted = new AtomicLong();
+
+  private final ReentrantLock lock = new ReentrantLock();
+  private byte @Nullable [] stored;
+  private volatile @Nullable TableStatistics analyzed;
+  private volatile TableStatistics current = TableStatistics.UNKNOWN;
+
+  @Nullable TableStatistics analyzed() {
+    return analyzed;
+  }
+
+  /** The analysis, or a guess from it once the table has doubled. */
+  TableStatistics current() {
+    return current;
+  }
+
+  boolean isStoredAs(byte @Nullable [] encoded) {
+    lock.lock();
+    try {
+      return Arrays.equals(stored, encoded);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Both are null when the table counts as never analysed again. */
+  void replace(byte @Nullable [] encoded, @Nullable TableStatistics statistics) {
+    lock.lock();
+    try {
+      stored = encoded;
+      analyzed = statistics;
+      current = statistics == null ? TableStatistics.UNKNOWN : statistics;
+      var _ = resize();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** An analysis has seen what was committed so far. */
+  void restartCounts() {
+    changed.set(0);
+    added.set(0);
+  }
+
+  /** Returns whether {@link #current} has changed. */
+  boolean count(long changedRows, long addedRows, long uncommittedRows) {
+    changed.addAndGet(changedRows);
+    if (addedRows == 0 && uncommittedRows == 0) {
+      return false;
+    }
+    added.addAndGet(addedRows);
+    uncommitted.addAndGet(uncommittedRows);
+    return isFarOff(rows()) && resize();
+  }
+
+  private double rows() {
+    TableStatistics known = analyzed;
+    return (known == null ? 0 : known.rows()) + (double) (added.get() + uncommitted.get());
+  }
+
+  private TableStatistics base() {
+    TableStatistics known = analyzed;
+    return known == null ? TableStatistics.UNKNOWN : known;
+  }
+
+  /** A guess goes up when the rows double, and back when half of them are gone again. */
+  private boolean isFarOff(double rows) {
+    double assumed = current.rows();
+    return rows > 2 * assumed + GROWTH_MIN || (rows < assumed / 2 && assumed > base().rows());
+  }
+
+  private boolean resize() {
+    lock.lock();
+    try {
+      double rows = rows();
+      if (!isFarOff(rows)) {
+        return false;
+      }
+      TableStatistics base = base();
+      current = rows > base.rows() ? base.grownTo(rows) : base;
+      return true;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  boolean isBeingLoaded() {
+    return uncommitted.get() > 0;
+  }
+
+  /** Whether so much has changed that the table is to be analysed again. */
+  boolean isDue() {
+    TableStatistics known = analyzed;
+    return changed.get() > CHANGES_MIN + CHANGES_SHARE * (known == null ? 0 : known.rows());
+  }
+}

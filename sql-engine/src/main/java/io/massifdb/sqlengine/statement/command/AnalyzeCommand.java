@@ -1,0 +1,151 @@
+package io.massifdb.sqlengine.statement.command;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.statistics.StatisticsStore;
+import io.massifdb.sqlengine.state.statistics.TableSampler;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlengine.transaction.usage.NodeUsage;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** ANALYZE: looks at tables now, of all when none is named. */
+public final class AnalyzeCommand {
+  private final SessionContext session;
+  private final StatementPlanner planner;
+  private final StatisticsStore statistics;
+  private final TableSampler sampler;
+  private final NodeUsage usage;
+  private final SessionTransaction transaction;
+  private final CatalogSnapshot catalog;
+
+  public AnalyzeCommand(
+      SessionContext session,
+      StatementPlanner planner,
+      StatisticsStore statistics,
+      TableSampler sampler,
+      NodeUsage usage,
+      SessionTransaction transaction) {
+    this.session = session;
+    this.planner = planner;
+    this.statistics = statistics;
+    this.sampler = sampler;
+    this.usage = usage;
+    this.transaction = transaction;
+    this.catalog = transaction.catalog();
+  }
+
+  /**
+   * Skips, with a warning, the tables that belong neither to the user nor to the user's database.
+   */
+  public void run(Statement.Analyze analyze, ResultSink results) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    Set<Long> named = new HashSet<>();
+    for (SqlIdentifier name : analyze.tables()) {
+      if (!isSystemTable(name)) {
+        named.add(session.searchPath().table(name).id());
+        tables.addAll(PartitionTree.subtree(catalog, session.searchPath().table(name)));
+      }
+    }
+    if (analyze.tables().isEmpty()) {
+      tables.addAll(catalog.tables(session.databaseId()));
+    }
+    tables.removeIf(table -> table.isView() || table.isPartitioned());
+    Rights rights = session.user().rights();
+    List<Long> analyzed = new ArrayList<>();
+    for (TableDescriptor table : tables) {
+      if (!Authorizer.mayAnalyze(rights, table)) {
+        results.notice(
+            "WARNING",
+            "01000",
+            "skipping \"" + table.name() + "\" --- only table or database owner can analyze it");
+        continue;
+      }
+      int mark = transaction.locks().owner().mark();
+      TableDescriptor locked =
+          lock(
+              table,
+              analyze.skipsLocked(),
+              reason -> {
+                if (named.contains(table.id())) {
+                  results.notice(
+                      "WARNING",
+                      "01000",
+                      "skipping %s of \"%s\" --- %s"
+                          .formatted(
+                              analyze.vacuum() ? "vacuum" : "analyze", table.name(), reason));
+                }
+              });
+      if (locked == null) {
+        continue;
+      }
+      statistics.put(
+          table.id(),
+          sampler.sample(
+              planner.indexedLayout(locked, transaction.catalog()), session.interruption()::check));
+      analyzed.add(table.id());
+      if (!transaction.inBlock()) {
+        transaction.locks().owner().releaseTo(mark);
+      }
+    }
+    usage.analyzed(analyzed, /* automatically= */ false);
+  }
+
+  /** Returns the table as it is then, or null if it is skipped. */
+  private @Nullable TableDescriptor lock(
+      TableDescriptor table, boolean skipsLocked, Consumer<String> skipped) {
+    try {
+      var _ =
+          transaction
+              .locks()
+              .admit(
+                  List.of(LockName.object(table.id()).in(LockMode.SHARE_UPDATE_EXCLUSIVE)),
+                  !skipsLocked);
+    } catch (SqlException e) {
+      if (!skipsLocked || !e.state().equals(SqlState.LOCK_NOT_AVAILABLE)) {
+        throw e;
+      }
+      skipped.accept("lock not available");
+      return null;
+    }
+    TableDescriptor locked = transaction.catalog().table(table.id()).orElse(null);
+    if (locked == null) {
+      skipped.accept("relation no longer exists");
+    }
+    return locked;
+  }
+
+  /** vacuumdb names these too. They are computed, so there is nothing to sample. */
+  private boolean isSystemTable(SqlIdentifier name) {
+    List<String> parts = name.names;
+    return name.isSimple()
+        ? planner
+            .systemTables()
+            .relation(SystemSchemas.PG_CATALOG, name.getSimple())
+            .filter(it ->
+                !it.yields()
+                    || CatalogNames.relation(
+                            parts, catalog, session.databaseId(), session.searchPath().all())
+                        .isEmpty())
+            .isPresent()
+        : planner.systemTables().find(parts.get(parts.size() - 2), parts.getLast()).isPresent();
+  }
+}

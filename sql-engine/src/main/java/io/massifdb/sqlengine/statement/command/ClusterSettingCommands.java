@@ -1,0 +1,167 @@
+package io.massifdb.sqlengine.statement.command;
+
+import io.massifdb.cluster.settings.StoredSettings;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.sqlengine.execution.portal.TextRows;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Statement.ClusterSettingStatement;
+import io.massifdb.systemcatalog.state.ClusterSettingRow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SET, RESET and SHOW CLUSTER SETTING. The active format version is shown as the setting {@code
+ * version}, and setting that finalizes an upgrade.
+ */
+public final class ClusterSettingCommands {
+  private static final String VERSION = "version";
+  private static final String NEWEST = Integer.toString(VersionRange.THIS_BUILD.newest());
+
+  private final ClusterVersion clusterVersion;
+  private final ClusterSettings settings;
+  private final StoredSettings storedSettings;
+  private final ResultSink results;
+  private final TextRows rows;
+  private final SessionTransaction transaction;
+
+  public ClusterSettingCommands(
+      ClusterVersion clusterVersion,
+      ClusterSettings settings,
+      StoredSettings storedSettings,
+      ResultSink results,
+      TextRows rows,
+      SessionTransaction transaction) {
+    this.clusterVersion = clusterVersion;
+    this.settings = settings;
+    this.storedSettings = storedSettings;
+    this.results = results;
+    this.rows = rows;
+    this.transaction = transaction;
+  }
+
+  public static List<Column> columns(ClusterSettingStatement.Show show) {
+    String name = show.name();
+    return (name != null
+            ? Stream.of(name)
+            : Stream.of(
+                "variable", "value", "setting_type", "source", "default_value", "description"))
+        .map(TextRows::column)
+        .toList();
+  }
+
+  /** What this node goes by, ordered by name. */
+  public static List<ClusterSettingRow> rows(
+      ClusterVersion clusterVersion, ClusterSettings settings) {
+    List<ClusterSettingRow> all = new ArrayList<>();
+    settings.all().forEach(setting -> all.add(row(setting, settings)));
+    all.add(
+        new ClusterSettingRow(
+            VERSION,
+            Integer.toString(clusterVersion.active()),
+            "version",
+            "cluster",
+            NEWEST,
+            null,
+            null,
+            "the active format version; setting it to the newest finalizes an upgrade"));
+    all.sort(Comparator.comparing(ClusterSettingRow::name));
+    return all;
+  }
+
+  private static <T extends Comparable<T>> ClusterSettingRow row(
+      ClusterSetting<T> setting, ClusterSettings settings) {
+    T min = setting.min();
+    T max = setting.max();
+    return new ClusterSettingRow(
+        setting.name(),
+        setting.format(settings.get(setting)),
+        setting.typeName(),
+        settings.source(setting).name().toLowerCase(Locale.ROOT),
+        setting.format(setting.defaultValue()),
+        min == null ? null : setting.format(min),
+        max == null ? null : setting.format(max),
+        setting.description());
+  }
+
+  public void run(ClusterSettingStatement statement, boolean describeRows) {
+    switch (statement) {
+      case ClusterSettingStatement.Set(String name, String value) -> set(name, value);
+      case ClusterSettingStatement.Show show -> show(show, describeRows);
+    }
+  }
+
+  /** A plain SET takes any name with a dot, so a forgotten CLUSTER SETTING is no error. */
+  public void warnIfNamed(String variable) {
+    if (variable.contains(".")
+        && settings.all().stream().anyMatch(it -> it.name().equals(variable))) {
+      results.notice(
+          "WARNING",
+          "01000",
+          "SET does not change the cluster setting \"" + variable + "\"; use SET CLUSTER SETTING");
+    }
+  }
+
+  private void set(String name, @Nullable String value) {
+    String command = value == null ? "RESET CLUSTER SETTING" : "SET CLUSTER SETTING";
+    if (transaction.inBlock() || transaction.nesting().isNested()) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
+    }
+    if (name.equals(VERSION)) {
+      setVersion(value);
+    } else if (value == null) {
+      storedSettings.reset(name);
+    } else {
+      storedSettings.set(name, value);
+    }
+    results.commandComplete(command);
+  }
+
+  private void setVersion(@Nullable String value) {
+    int active = clusterVersion.active();
+    for (int version = active; version <= VersionRange.THIS_BUILD.newest(); version++) {
+      if (Integer.toString(version).equals(value)) {
+        clusterVersion.finalizeUpgrade(version);
+        return;
+      }
+    }
+    throw new SqlException(
+        SqlState.INVALID_PARAMETER_VALUE,
+        "cluster setting \"version\" must be between " + active + " and " + NEWEST,
+        "The active version never falls, and cannot pass the newest format version of this node.",
+        null);
+  }
+
+  private void show(ClusterSettingStatement.Show show, boolean describeRows) {
+    String name = show.name();
+    if (name != null && !name.equals(VERSION)) {
+      var _ = storedSettings.named(name);
+    }
+    rows.describe(columns(show), describeRows);
+    for (ClusterSettingRow row : rows(clusterVersion, settings)) {
+      if (name == null) {
+        rows.row(
+            row.name(),
+            row.value(),
+            row.type(),
+            row.source(),
+            row.defaultValue(),
+            row.description());
+      } else if (row.name().equals(name)) {
+        rows.row(row.value());
+      }
+    }
+    results.commandComplete("SHOW");
+  }
+}

@@ -1,0 +1,57 @@
+package io.massifdb.sqlengine.statement.command;
+
+import io.massifdb.ddl.statement.UpkeepTargets;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.portal.TextRows;
+import io.massifdb.sqlengine.statement.ddl.DdlContexts;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets. */
+public final class MaintenanceCommands {
+  private final Supplier<AnalyzeCommand> analyses;
+  private final Function<Statement.CheckTable, CheckTableCommand> checks;
+  private final ResultSink results;
+  private final TextRows rows;
+  private final SessionTransaction transaction;
+  private final DdlContexts contexts;
+
+  public MaintenanceCommands(
+      Supplier<AnalyzeCommand> analyses,
+      Function<Statement.CheckTable, CheckTableCommand> checks,
+      ResultSink results,
+      TextRows rows,
+      SessionTransaction transaction,
+      DdlContexts contexts) {
+    this.analyses = analyses;
+    this.checks = checks;
+    this.results = results;
+    this.rows = rows;
+    this.transaction = transaction;
+    this.contexts = contexts;
+  }
+
+  public void analyze(Statement.Analyze analyze) {
+    transaction.ensure();
+    analyses.get().run(analyze, results);
+    results.commandComplete(analyze.vacuum() ? "VACUUM" : "ANALYZE");
+  }
+
+  public void checkTable(Statement.CheckTable statement, boolean describeRows) {
+    transaction.ensure();
+    CheckTableCommand command = checks.apply(statement);
+    rows.describe(CheckTableCommand.columns(), describeRows);
+    results.release(); // there may be more problems than fit in memory
+    command.run(rows::row);
+    results.commandComplete("CHECK TABLE");
+  }
+
+  public void upkeep(Statement.Upkeep upkeep) {
+    if (!upkeep.tables().isEmpty()) {
+      UpkeepTargets.check(upkeep, contexts.current());
+    }
+    results.commandComplete(upkeep.command());
+  }
+}

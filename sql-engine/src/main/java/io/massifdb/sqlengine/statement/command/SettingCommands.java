@@ -1,0 +1,124 @@
+package io.massifdb.sqlengine.statement.command;
+
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.sqlengine.execution.portal.TextRows;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlengine.transaction.user.SessionUser;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** SET, RESET and SHOW. */
+public final class SettingCommands {
+  private final ResultSink results;
+  private final TextRows rows;
+  private final SessionTransaction transaction;
+  private final SessionSettings settings;
+  private final SessionUser user;
+  private final TransactionTokens tokens;
+
+  public SettingCommands(
+      ResultSink results,
+      TextRows rows,
+      SessionTransaction transaction,
+      SessionSettings settings,
+      SessionUser user,
+      TransactionTokens tokens) {
+    this.results = results;
+    this.rows = rows;
+    this.transaction = transaction;
+    this.settings = settings;
+    this.user = user;
+    this.tokens = tokens;
+  }
+
+  public void set(Statement.SetVariable set) {
+    transaction.ensure();
+    List<String> values = set.values();
+    switch (set.name().toLowerCase(Locale.ROOT)) {
+      case SettingDefinition.ROLE, SettingDefinition.SESSION -> setUser(set);
+      case "transaction_isolation" -> {
+        if (values != null) {
+          transaction.setModes(new Statement.TransactionModes(values.getFirst(), null, null));
+        }
+      }
+      case "transaction_read_only" -> {
+        if (values != null) {
+          boolean only =
+              List.of("on", "true", "yes", "1")
+                  .contains(values.getFirst().toLowerCase(Locale.ROOT));
+          transaction.setModes(new Statement.TransactionModes(null, only, null));
+        }
+      }
+      default -> {
+        settings.set(
+            set.name(),
+            values == null ? null : SessionSettings.joined(set.name(), values),
+            set.local());
+        if (values != null && !settings.maySet(set.name())) {
+          results.ignored(Ignored.SUPERUSER_SETTING.of("parameter", set.name()));
+        }
+      }
+    }
+    results.commandComplete("SET");
+  }
+
+  private void setUser(Statement.SetVariable set) {
+    List<String> values = set.values();
+    String value = values == null ? null : values.getFirst();
+    boolean byDefault = value == null || value.equals("default");
+    user.set(set.name(), byDefault ? null : value, set.local());
+  }
+
+  /**
+   * @param name null for RESET ALL
+   */
+  public void reset(@Nullable String name) {
+    transaction.ensure();
+    if (name == null) {
+      settings.resetAll();
+    } else if (SettingDefinition.namesUser(name)) {
+      user.set(name, null, false);
+    } else {
+      settings.set(name, null, false);
+    }
+    results.commandComplete("RESET");
+  }
+
+  public void show(String name, boolean describeRows) {
+    tokens.beforeRead(name);
+    if (name.equals("all")) {
+      rows.describe(columns(name), describeRows);
+      for (SettingDefinition definition : SettingDefinition.all()) {
+        rows.row(definition.name(), settings.show(definition.name()), definition.description());
+      }
+      results.commandComplete("SHOW");
+      return;
+    }
+
+    transaction.ensure();
+    String value = settings.show(name);
+    rows.describe(columns(name), describeRows);
+    rows.row(value);
+    results.commandComplete("SHOW");
+  }
+
+  /** The columns of SHOW. */
+  public static List<Column> columns(String name) {
+    return name.equals("all")
+        ? List.of(
+            TextRows.column("name"), TextRows.column("setting"), TextRows.column("description"))
+        : List.of(TextRows.column(shownName(name)));
+  }
+
+  private static String shownName(String name) {
+    SettingDefinition definition = SettingDefinition.find(name);
+    return definition == null ? name : definition.name();
+  }
+}

@@ -1,0 +1,99 @@
+package io.massifdb.sqlengine.statement.commit;
+
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.calcite.sql.SqlIdentifier;
+
+/** LOCK TABLE, which also locks the partitions of a table and the relations below a view. */
+public record TableLocks(
+    SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
+  void take(Statement.LockTable lock) {
+    LockOwner owner = transaction.locks().owner();
+    int mark = owner.mark();
+    while (true) {
+      List<LockRequest> requests =
+          lock.tables().stream().flatMap(name -> requests(name, lock).stream()).toList();
+      // After a wait a name may mean another table.
+      Set<LockRequest> wanted = Set.copyOf(requests);
+      owner.release(Each.filter(owner.since(mark), it -> !wanted.contains(it)));
+      if (transaction.locks().admit(requests, !lock.nowait())) {
+        transaction.shown().uses(requests);
+        transaction.seen(); // a silent new attempt would go on without the locks
+        return;
+      }
+    }
+  }
+
+  private List<LockRequest> requests(SqlIdentifier name, Statement.LockTable lock) {
+    LockMode mode = mode(lock.mode());
+    // Authorizer saw the grants of the past, and a strong lock holds up the sessions of today.
+    boolean checkAll = mode.isStrong() && transaction.readsPast();
+    // This query finds the tables below views. The privileges are checked again after each wait.
+    String query =
+        "SELECT 1 FROM "
+            + name.names.stream().map(Names::quoted).collect(Collectors.joining("."))
+            + (mode.isStrong() ? " FOR UPDATE" : "");
+    PlannedStatement read =
+        executor.plans().withoutLocks(() -> executor.plans().of(query, List.of()));
+    long named =
+        CatalogNames.relation(
+                name.names, transaction.catalog(), session.databaseId(), session.searchPath().all())
+            .map(Relation::id)
+            .orElse(0L);
+    executor.requireRights(
+        Each.filter(
+            read.accesses(),
+            it -> checkAll || !(it instanceof Access.OnRelation on) || on.owner() != null));
+    TableDescriptor relation = transaction.catalog().table(named).orElse(null);
+    if (relation != null && !relation.isView()) {
+      Authorizer.checkLock(session.user().rights(), lock, relation);
+      // The query also reads the tables that policies name.
+      return Each.map(
+          PartitionTree.subtree(transaction.catalog(), relation),
+          it -> LockName.object(it.id()).in(mode));
+    }
+    for (Access access : read.accesses()) {
+      if (access instanceof Access.OnRelation on) {
+        Owner owner = on.owner();
+        Rights rights =
+            owner == null ? session.user().rights() : session.user().rights().ofViewOwner(owner);
+        transaction
+            .catalog()
+            .table(on.relationId())
+            .ifPresent(it -> Authorizer.checkLock(rights, lock, it));
+      }
+    }
+    return Each.map(read.locks().tables(), it -> it.name().in(mode));
+  }
+
+  private static LockMode mode(String words) {
+    return Arrays.stream(LockMode.values())
+        .filter(it -> it.name().replace('_', ' ').equalsIgnoreCase(words))
+        .findFirst()
+        .orElseThrow(() ->
+            new SqlException(SqlState.SYNTAX_ERROR, "unrecognized lock mode \"" + words + "\""));
+  }
+}

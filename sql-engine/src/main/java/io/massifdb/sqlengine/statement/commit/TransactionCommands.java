@@ -1,0 +1,165 @@
+package io.massifdb.sqlengine.statement.commit;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.DeferredChecks;
+import io.massifdb.sqlengine.execution.TransactionOpener;
+import io.massifdb.sqlengine.execution.portal.Portals;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.statement.cursor.CursorCommands;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.SnapshotSharing;
+import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** BEGIN, COMMIT, ROLLBACK, savepoints, SET TRANSACTION, SET CONSTRAINTS and LOCK TABLE. */
+public final class TransactionCommands {
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final SessionSettings settings;
+  private final TransactionOpener opener;
+  private final SessionCommit sessionCommit;
+  private final Portals portals;
+  private final CursorCommands cursors;
+  private final DeferredChecks deferredChecks;
+  private final TableLocks tableLocks;
+  private final SnapshotSharing snapshots;
+
+  public TransactionCommands(
+      ResultSink results,
+      SessionTransaction transaction,
+      SessionSettings settings,
+      TransactionOpener opener,
+      SessionCommit sessionCommit,
+      Portals portals,
+      CursorCommands cursors,
+      DeferredChecks deferredChecks,
+      TableLocks tableLocks,
+      SnapshotSharing snapshots) {
+    this.results = results;
+    this.transaction = transaction;
+    this.settings = settings;
+    this.opener = opener;
+    this.sessionCommit = sessionCommit;
+    this.portals = portals;
+    this.cursors = cursors;
+    this.deferredChecks = deferredChecks;
+    this.tableLocks = tableLocks;
+    this.snapshots = snapshots;
+  }
+
+  public void begin(Statement.Begin statement, @Nullable AsOf asOf) {
+    if (transaction.inBlock()) {
+      results.notice("WARNING", "25001", "there is already a transaction in progress");
+    } else {
+      transaction.beginBlock(statement.modes());
+      readPast(asOf);
+    }
+    results.commandComplete(statement.started() ? "START TRANSACTION" : "BEGIN");
+  }
+
+  private void readPast(@Nullable AsOf asOf) {
+    if (asOf != null) {
+      opener.readPast(asOf);
+      // Now, so that a wrong time is this statement's error.
+      transaction.open();
+    }
+  }
+
+  /** COMMIT or ROLLBACK; outside of a block, of what stands before it in the same query text. */
+  public void end(boolean commit, boolean chain) {
+    if (chain) {
+      requireBlock(commit ? "COMMIT AND CHAIN" : "ROLLBACK AND CHAIN");
+    } else if (!transaction.inBlock()) {
+      results.notice("WARNING", "25P01", "there is no transaction in progress");
+    }
+    Statement.TransactionModes modes = transaction.modes();
+    if (commit && transaction.status() != SessionTransaction.Status.FAILED) {
+      cursors.holdAll();
+      portals.closeUnheld();
+      sessionCommit.commit();
+      results.commandComplete("COMMIT");
+    } else {
+      portals.closeUnheld();
+      transaction.rollback();
+      results.commandComplete("ROLLBACK");
+    }
+    if (chain) {
+      transaction.beginBlock(modes);
+    }
+  }
+
+  public void savepoint(String name) {
+    requireBlock("SAVEPOINT");
+    transaction.savepoint(name);
+    results.commandComplete("SAVEPOINT");
+  }
+
+  public void release(String name) {
+    requireBlock("RELEASE SAVEPOINT");
+    transaction.release(name);
+    results.commandComplete("RELEASE");
+  }
+
+  public void rollbackTo(String name) {
+    requireBlock("ROLLBACK TO SAVEPOINT");
+    transaction.rollbackTo(name);
+    results.commandComplete("ROLLBACK");
+  }
+
+  public void setTransaction(Statement.SetTransaction set, @Nullable AsOf asOf) {
+    Statement.TransactionModes modes = set.modes();
+    if (set.session()) {
+      if (asOf != null) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "AS OF SYSTEM TIME concerns one transaction");
+      }
+      transaction.ensure();
+      String isolation = modes.isolation();
+      Boolean readOnly = modes.readOnly();
+      if (isolation != null) {
+        settings.set("default_transaction_isolation", isolation, false);
+      }
+      if (readOnly != null) {
+        settings.set("default_transaction_read_only", readOnly ? "on" : "off", false);
+      }
+    } else if (transaction.inBlock()) {
+      transaction.setModes(modes);
+      readPast(asOf);
+    } else {
+      results.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks");
+    }
+    String snapshot = set.snapshot();
+    if (snapshot != null) {
+      snapshots.importSnapshot(snapshot);
+    }
+    results.commandComplete("SET");
+  }
+
+  public void setConstraints(List<SqlIdentifier> names, boolean deferred) {
+    if (transaction.inBlock()) {
+      deferredChecks.set(Each.map(names, it -> it.names), deferred);
+    } else {
+      results.notice("WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
+    }
+    results.commandComplete("SET CONSTRAINTS");
+  }
+
+  public void lockTable(Statement.LockTable lock) {
+    requireBlock("LOCK TABLE");
+    tableLocks.take(lock);
+    results.commandComplete("LOCK TABLE");
+  }
+
+  private void requireBlock(String command) {
+    if (!transaction.inBlock()) {
+      throw new SqlException(
+          SqlState.NO_ACTIVE_SQL_TRANSACTION, command + " can only be used in transaction blocks");
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package io.massifdb.sqlengine.statement.copy;
+
+import io.massifdb.execution.RejectedRows;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.TableLoad;
+import io.massifdb.sqlengine.state.activity.StatementProgress;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** COPY FROM STDIN under way: records become batches of values for a {@link TableLoad}. */
+public final class CopyIn implements CopyReader.Sink, AutoCloseable {
+  /** A batch of wide rows ends early. */
+  private static final int BATCH_BYTES_MAX = 4 << 20;
+
+  private final TableLoad load;
+  private final List<String> columns;
+  private final List<SqlType> types;
+  private final ResultSink results;
+  private final StatementProgress progress;
+  private final CopyReader records;
+
+  /** Where each row of the batch came from, for the error of a constraint. */
+  private final long[] lines = new long[Batch.CAPACITY];
+
+  private final @Nullable String[] texts = new @Nullable String[Batch.CAPACITY];
+  private Vector[] batch;
+
+  /** The batch that {@link #lines} is about, once it is written. */
+  private @Nullable Batch lastWritten;
+
+  private int batchRows;
+  private long batchBytes;
+
+  CopyIn(
+      TableLoad load,
+      CopyTarget target,
+      CopyOptions options,
+      EvaluationContext evaluation,
+      ResultSink results,
+      StatementProgress progress) {
+    this.load = load;
+    this.columns = target.columns();
+    this.types = target.types().stream().map(SqlType::withoutModifiers).toList();
+    this.results = results;
+    this.progress = progress;
+    this.batch = Batch.vectors(types, 16);
+    this.records =
+        options.binary()
+            ? new BinaryCopy(target, options.encoding(), this)
+            : new CopyRecords(options, target, evaluation, this);
+  }
+
+  int width() {
+    return columns.size();
+  }
+
+  public void data(byte[] content) {
+    batchBytes += content.length;
+    progress.addBytes(content.length);
+    records.feed(content);
+  }
+
+  /** Writes the rest; the number of rows in all. */
+  public long finish() {
+    records.finish();
+    flush();
+    return load.finish();
+  }
+
+  @Override
+  public void close() {
+    load.close();
+  }
+
+  @Override
+  public void warn(String message) {
+    results.notice("WARNING", "01000", message);
+  }
+
+  @Override
+  public void row(List<@Nullable Object> values, long line, @Nullable String text) {
+    lastWritten = null;
+    lines[batchRows] = line;
+    texts[batchRows] = text;
+    Work.checkpoint();
+    for (int i = 0; i < batch.length; i++) {
+      batch[i].append(values.get(i));
+    }
+    if (++batchRows == Batch.CAPACITY || batchBytes >= BATCH_BYTES_MAX) {
+      flush();
+    }
+  }
+
+  private void flush() {
+    if (batchRows == 0) {
+      return;
+    }
+    Batch rows = new Batch(batchRows, batch);
+    load.add(rows, this::locate);
+    lastWritten = rows;
+    Arrays.fill(texts, 0, batchRows, null);
+    progress.addTuples(batchRows);
+    batch = Batch.vectors(types, batchRows);
+    batchRows = 0;
+    batchBytes = 0;
+  }
+
+  /**
+   * Names the line of a duplicate key that is found after its batch, if it is in the last batch.
+   */
+  public SqlException locateDuplicate(SqlException error) {
+    RejectedRows.Place place =
+        lastWritten == null
+            ? null
+            : RejectedRows.withKey(load.table(), columns, lastWritten, error);
+    return place == null ? error : locate(error, place);
+  }
+
+  private SqlException locate(SqlException error, RejectedRows.Place place) {
+    // PostgreSQL does not show the line of a duplicate key.
+    String text = error.state().equals(SqlState.UNIQUE_VIOLATION) ? null : texts[place.row()];
+    String column = place.column();
+    return records.locate(
+        error, lines[place.row()], text, column == null ? -1 : columns.indexOf(column));
+  }
+}

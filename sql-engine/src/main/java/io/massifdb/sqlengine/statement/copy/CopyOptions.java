@@ -1,0 +1,160 @@
+package io.massifdb.sqlengine.statement.copy;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.TextEncoding;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the lines of a COPY look.
+ *
+ * @param forceQuote columns that are always quoted; {@code *} for all
+ * @param forceNotNull columns of which the null string is a string like others
+ * @param forceNull columns of which it is NULL even in quotes
+ */
+public record CopyOptions(
+    boolean binary,
+    boolean csv,
+    char delimiter,
+    String nullString,
+    boolean header,
+    boolean matchHeader,
+    char quote,
+    char escape,
+    List<String> forceQuote,
+    List<String> forceNotNull,
+    List<String> forceNull,
+    TextEncoding encoding) {
+
+  /**
+   * @param client the encoding that holds without the option ENCODING, and always in binary format
+   */
+  public static CopyOptions of(Map<String, String> given, TextEncoding client) {
+    String format = given.getOrDefault("format", "text");
+    switch (format) {
+      case "text", "csv" -> {}
+      case "binary" -> {
+        if (given.containsKey("delimiter") || given.containsKey("null")) {
+          throw new SqlException(
+              SqlState.SYNTAX_ERROR, "cannot specify DELIMITER or NULL in BINARY mode");
+        }
+      }
+      default -> throw invalid("COPY format \"" + format + "\" not recognized");
+    }
+    boolean csv = format.equals("csv");
+    for (String name : given.keySet()) {
+      switch (name) {
+        case "format", "freeze", "delimiter", "null", "header", "encoding" -> {}
+        case "quote", "escape", "force_quote", "force_not_null", "force_null" -> {
+          if (!csv) {
+            throw new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED,
+                "COPY " + name.replace('_', ' ') + " available only in CSV mode");
+          }
+        }
+        default ->
+            throw new SqlException(SqlState.SYNTAX_ERROR, "option \"" + name + "\" not recognized");
+      }
+    }
+    char delimiter = one(given.getOrDefault("delimiter", csv ? "," : "\t"), "delimiter");
+    char quote = one(given.getOrDefault("quote", "\""), "quote");
+    String nullString = given.getOrDefault("null", csv ? "" : "\\N");
+    requireUnambiguous(csv, delimiter, quote, nullString);
+    TextEncoding encoding =
+        TextEncoding.named(
+            given.getOrDefault("encoding", client.name()),
+            "argument to option \"encoding\" must be a valid encoding name");
+    return new CopyOptions(
+        format.equals("binary"),
+        csv,
+        delimiter,
+        nullString,
+        isTrue(given.getOrDefault("header", "false")),
+        "match".equals(given.get("header")),
+        quote,
+        one(given.getOrDefault("escape", String.valueOf(quote)), "escape"),
+        list(given.get("force_quote")),
+        list(given.get("force_not_null")),
+        list(given.get("force_null")),
+        format.equals("binary") ? client : encoding);
+  }
+
+  /** Refuses the options under which a reader could not tell the values apart. */
+  private static void requireUnambiguous(
+      boolean csv, char delimiter, char quote, String nullString) {
+    if (nullString.contains("\n") || nullString.contains("\r")) {
+      throw invalid("COPY null representation cannot use newline or carriage return");
+    }
+    if (!csv && "\\.abcdefghijklmnopqrstuvwxyz0123456789".indexOf(delimiter) >= 0) {
+      throw invalid("COPY delimiter cannot be \"" + delimiter + "\"");
+    }
+    if (csv && delimiter == quote) {
+      throw invalid("COPY delimiter and quote must be different");
+    }
+    if (nullString.indexOf(delimiter) >= 0) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "COPY delimiter must not appear in the NULL specification");
+    }
+    if (csv && nullString.indexOf(quote) >= 0) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "CSV quote character must not appear in the NULL specification");
+    }
+  }
+
+  /** 42P10 when an option names a column that is not one of these. */
+  public void requireColumns(List<String> copied) {
+    requireColumns("FORCE_QUOTE", forceQuote.equals(List.of("*")) ? List.of() : forceQuote, copied);
+    requireColumns("FORCE_NOT_NULL", forceNotNull, copied);
+    requireColumns("FORCE_NULL", forceNull, copied);
+  }
+
+  private static void requireColumns(String option, List<String> named, List<String> copied) {
+    for (String name : named) {
+      if (!copied.contains(name)) {
+        throw new SqlException(
+            SqlState.INVALID_COLUMN_REFERENCE,
+            option + " column \"" + name + "\" not referenced by COPY");
+      }
+    }
+  }
+
+  /** As the protocol tells it. */
+  public short formatCode() {
+    return (short) (binary ? 1 : 0);
+  }
+
+  private static List<String> list(@Nullable String names) {
+    return names == null ? List.of() : Arrays.asList(names.split(",", -1));
+  }
+
+  private static boolean isTrue(String value) {
+    return switch (value) {
+      case "true", "on", "1", "match" -> true;
+      case "false", "off", "0" -> false;
+      default ->
+          throw new SqlException(
+              SqlState.SYNTAX_ERROR, "header requires a Boolean value or \"match\"");
+    };
+  }
+
+  private static char one(String text, String option) {
+    if (text.length() != 1 || text.charAt(0) > 127) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "COPY " + option + " must be a single one-byte character");
+    }
+    if (text.equals("\n") || text.equals("\r")) {
+      throw invalid("COPY " + option + " cannot be newline or carriage return");
+    }
+    return text.charAt(0);
+  }
+
+  private static SqlException invalid(String message) {
+    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
+  }
+}

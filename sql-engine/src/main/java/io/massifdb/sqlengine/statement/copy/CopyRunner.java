@@ -1,0 +1,292 @@
+package io.massifdb.sqlengine.statement.copy;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.ddl.Names;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.TableLoad;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/** COPY FROM STDIN and TO STDOUT, as text, CSV or binary. */
+public final class CopyRunner {
+  /** COPY FROM skips a bare one at the start of its data, so a value's own is quoted or escaped. */
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  private final SessionContext session;
+  private final MessageWriter writer;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+
+  public CopyRunner(
+      SessionContext session,
+      MessageWriter writer,
+      SessionTransaction transaction,
+      PlanExecutor executor) {
+    this.session = session;
+    this.writer = writer;
+    this.transaction = transaction;
+    this.executor = executor;
+  }
+
+  /** Begins COPY FROM STDIN: from now on the client sends data. */
+  public CopyIn begin(Statement.Copy copy, boolean ofPortal) {
+    transaction.ensure();
+    if (transaction.isReadOnly()) {
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          "cannot execute COPY FROM in a read-only transaction");
+    }
+    TableDescriptor table = table(copy);
+    if (table.kind() != TableDescriptor.Kind.TABLE
+        && !table.triggers().replaces(Trigger.Event.INSERT)) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE, "cannot copy to view \"" + table.name() + "\"");
+    }
+    CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
+    List<ColumnDescriptor> columns = columns(copy, table);
+    CopyTarget target =
+        new CopyTarget(
+            table.name(),
+            columns.stream().map(ColumnDescriptor::name).toList(),
+            columns.stream().map(ColumnDescriptor::type).toList());
+    options.requireColumns(target.columns());
+    StringBuilder sql =
+        new StringBuilder("INSERT INTO ")
+            .append(Names.qualified(table, transaction.catalog()))
+            .append(" (");
+    List<@Nullable SqlType> types = new ArrayList<>();
+    StringBuilder values = new StringBuilder();
+    for (ColumnDescriptor column : columns) {
+      sql.append(types.isEmpty() ? "" : ", ").append(Names.quoted(column.name()));
+      values.append(types.isEmpty() ? "$" : ", $").append(types.size() + 1);
+      types.add(column.type().withoutModifiers());
+    }
+    sql.append(") OVERRIDING SYSTEM VALUE VALUES (").append(values).append(')');
+    String text = sql.toString();
+    PlannedStatement plan = executor.plans().of(text, types);
+    executor.requireRights(plan);
+    if (RowSecurity.restricts(table, session.user().rights())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "COPY FROM not supported with row-level security",
+          null,
+          "Use INSERT statements instead.");
+    }
+
+    session.progress().beginCopy(table.id(), true);
+    CopyIn started =
+        new CopyIn(
+            new TableLoad(executor, plan, !ofPortal && !transaction.inBlock()),
+            target,
+            options,
+            executor.evaluation(List.of()),
+            writer,
+            session.progress());
+    writer.copyIn(started.width(), options.formatCode());
+    return started;
+  }
+
+  private TableDescriptor table(Statement.Copy copy) {
+    return session.searchPath().table(Objects.requireNonNull(copy.table()));
+  }
+
+  private static List<ColumnDescriptor> columns(Statement.Copy copy, TableDescriptor table) {
+    if (copy.columns().isEmpty()) {
+      return table.visibleColumns().stream().filter(column -> !column.isGenerated()).toList();
+    }
+    List<ColumnDescriptor> columns = new ArrayList<>();
+    for (SqlIdentifier name : copy.columns()) {
+      ColumnDescriptor column =
+          table.visibleColumns().stream()
+              .filter(it -> it.name().equals(name.getSimple()))
+              .findFirst()
+              .orElseThrow(() ->
+                  new SqlException(
+                      SqlState.UNDEFINED_COLUMN,
+                      "column \"%s\" of relation \"%s\" does not exist"
+                          .formatted(name.getSimple(), table.name())));
+      if (column.isGenerated()) {
+        throw new SqlException(
+            SqlState.INVALID_COLUMN_REFERENCE,
+            "column \"" + column.name() + "\" is a generated column");
+      }
+      if (columns.contains(column)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_COLUMN, "column \"" + column.name() + "\" specified more than once");
+      }
+      columns.add(column);
+    }
+    return columns;
+  }
+
+  // ---- out
+
+  public void out(Statement.Copy copy) {
+    transaction.ensure();
+    CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
+    String sql = copy.querySql();
+    session.progress().beginCopy(sql.isEmpty() ? table(copy).id() : null, false);
+    if (sql.isEmpty()) {
+      TableDescriptor table = table(copy);
+      if (table.kind() != TableDescriptor.Kind.TABLE) {
+        throw new SqlException(
+            SqlState.WRONG_OBJECT_TYPE,
+            "cannot copy from view \"" + table.name() + "\"",
+            null,
+            "Try the COPY (SELECT ...) TO variant.");
+      }
+      if (table.isPartitioned()) {
+        throw new SqlException(
+            SqlState.WRONG_OBJECT_TYPE,
+            "cannot copy from partitioned table \"" + table.name() + "\"",
+            null,
+            "Try the COPY (SELECT ...) TO variant.");
+      }
+      List<String> names =
+          columns(copy, table).stream().map(column -> Names.quoted(column.name())).toList();
+      sql =
+          "SELECT "
+              + String.join(", ", names)
+              + " FROM "
+              + Names.qualified(table, transaction.catalog());
+    }
+    PlannedStatement plan = executor.plans().of(sql, List.of());
+    if (plan.columns().isEmpty()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "COPY query must have a RETURNING clause");
+    }
+    List<SqlType> types = plan.types();
+    List<String> names = plan.columns().stream().map(ResultSink.Column::name).toList();
+    options.requireColumns(names);
+    executor.requireRights(plan);
+    writer.copyOut(types.size(), options.formatCode());
+    if (options.binary()) {
+      writer.copyData(BinaryCopy.header());
+    } else if (options.header()) {
+      line(names.stream().map(name -> quoted(name, false, options)).toList(), options);
+    }
+    EvaluationContext evaluation = executor.evaluation(List.of());
+    long[] count = {0};
+    long mark = writer.mark();
+
+    executor.forEachBatch(
+        plan,
+        batch -> count[0] += write(batch, types, names, options, evaluation),
+        () -> writer.canRewind(mark),
+        () -> {
+          var _ = writer.rewind(mark);
+          count[0] = 0;
+        });
+    if (options.binary()) {
+      writer.copyData(BinaryCopy.trailer());
+    }
+    writer.copyDone();
+    writer.commandComplete("COPY " + count[0]);
+  }
+
+  private int write(
+      Batch batch,
+      List<SqlType> types,
+      List<String> names,
+      CopyOptions options,
+      EvaluationContext evaluation) {
+    for (int row = 0; row < batch.size(); row++) {
+      if (options.binary()) {
+        send(BinaryCopy.row(batch, row, types, options.encoding()));
+        continue;
+      }
+      List<String> values = new ArrayList<>();
+      for (int column = 0; column < types.size(); column++) {
+        Object value = batch.get(row, column);
+        boolean force =
+            options.forceQuote().contains("*") || options.forceQuote().contains(names.get(column));
+        values.add(
+            value == null
+                ? options.nullString()
+                : quoted(TextFormat.format(value, types.get(column), evaluation), force, options));
+      }
+      line(values, options);
+    }
+    session.progress().addTuples(batch.size());
+    return batch.size();
+  }
+
+  private void line(List<String> values, CopyOptions options) {
+    send(
+        options.encoding().encode(String.join(String.valueOf(options.delimiter()), values) + "\n"));
+  }
+
+  private void send(byte[] row) {
+    writer.copyData(row);
+    session.progress().addBytes(row.length);
+  }
+
+  private static String quoted(String text, boolean force, CopyOptions options) {
+    return options.csv() ? csv(text, force, options) : escaped(text, options);
+  }
+
+  private static String csv(String text, boolean force, CopyOptions options) {
+    boolean needed =
+        force
+            || text.equals(options.nullString())
+            || text.equals("\\.")
+            || text.startsWith(BYTE_ORDER_MARK)
+            || text.indexOf(options.delimiter()) >= 0
+            || text.indexOf(options.quote()) >= 0
+            || text.indexOf('\n') >= 0
+            || text.indexOf('\r') >= 0;
+    if (!needed) {
+      return text;
+    }
+    StringBuilder quoted = new StringBuilder().append(options.quote());
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == options.quote() || c == options.escape()) {
+        quoted.append(options.escape());
+      }
+      quoted.append(c);
+    }
+    return quoted.append(options.quote()).toString();
+  }
+
+  private static String escaped(String text, CopyOptions options) {
+    StringBuilder escaped = new StringBuilder(text.startsWith(BYTE_ORDER_MARK) ? "\\" : "");
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      switch (c) {
+        case '\\' -> escaped.append("\\\\");
+        case '\b' -> escaped.append("\\b");
+        case '\f' -> escaped.append("\\f");
+        case '\n' -> escaped.append("\\n");
+        case '\r' -> escaped.append("\\r");
+        case '\t' -> escaped.append("\\t");
+        case '\u000b' -> escaped.append("\\v");
+        default -> {
+          if (c == options.delimiter()) {
+            escaped.append('\\');
+          }
+          escaped.append(c);
+        }
+      }
+    }
+    return escaped.toString();
+  }
+}

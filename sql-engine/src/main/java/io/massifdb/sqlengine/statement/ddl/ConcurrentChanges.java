@@ -1,0 +1,80 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.lease.ChangedTables;
+import io.massifdb.ddl.partition.PartitionUpkeep;
+import io.massifdb.ddl.partition.PendingDetach;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlengine.statement.ddl.job.DetachSteps;
+import io.massifdb.sqlengine.statement.ddl.job.IndexStates;
+import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
+import io.massifdb.sqlfrontend.tree.Statement;
+
+/// Decides whether a statement with CONCURRENTLY can leave the users of its tables alone.
+final class ConcurrentChanges {
+  private ConcurrentChanges() {}
+
+  /// @param fences whether older nodes may run, whose jobs know only indexes on plain columns
+  static boolean isPossible(
+      Statement statement, CatalogSnapshot before, SchemaChange change, boolean fences) {
+    if (!DdlModes.saysConcurrently(statement)
+        || (fences
+            && (statement instanceof Statement.Reindex
+                || !ChangedTables.incompatible(before, change.catalog()).isEmpty()
+                || indexesExpressions(change)))) {
+      return false;
+    }
+    return statement instanceof Statement.Alter
+        || (ColumnBackfill.tables(change).isEmpty()
+            && !PartitionUpkeep.spansTree(before, change.catalog())
+            && Each.all(
+                change.catalog().tablesChangedSince(before),
+                table ->
+                    before
+                        .table(table.id())
+                        .filter(old ->
+                            ChangedTables.hasSameRows(old, table)
+                                && old.foreignKeys().equals(table.foreignKeys()))
+                        .isPresent()));
+  }
+
+  /// The change as it will be made. The client is told where CONCURRENTLY has no effect.
+  static SchemaChange adapted(
+      Statement statement, boolean concurrent, SchemaChange change, DdlContext context) {
+    if (concurrent && statement instanceof Statement.Alter alter) {
+      return change.then(
+          SchemaChange.of(
+              PendingDetach.begun(
+                  DetachSteps.partition(alter, context), context.catalog(), change.catalog())));
+    }
+    if (concurrent) {
+      return statement instanceof Statement.Reindex
+          ? IndexStates.rebuiltBeside(context.catalog(), change, context.newId())
+          : change;
+    }
+    return DdlModes.saysConcurrently(statement)
+        ? change.with(
+            new SchemaChange.Notice(
+                "00000",
+                DdlTags.of(statement, -1) + " CONCURRENTLY blocks other users of the table here",
+                "It runs concurrently only outside of a transaction block, in a finalized cluster,"
+                    + " and not for expressions that the rows store."))
+        : change;
+  }
+
+  static boolean indexesExpressions(SchemaChange change) {
+
+    return Each.any(
+        change.newIndexes(),
+        it -> {
+          TableDescriptor table = change.catalog().table(it.tableId()).orElseThrow();
+          return table
+              .findIndex(it.indexId())
+              .filter(index -> !table.expressionsOf(index).isEmpty())
+              .isPresent();
+        });
+  }
+}

@@ -1,0 +1,82 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.state.monitor.ClusterBackends;
+import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
+import java.time.Duration;
+import java.util.List;
+
+/** Whoever drops or renames a database must be alone: nobody on any node may be connected to it. */
+public final class DatabaseUse {
+  /** How often to look again: sessions that just ended may still be there. */
+  private static final int LOOKS = 50;
+
+  private static final Duration PAUSE = Duration.ofMillis(100);
+
+  private final ClusterBackends backends;
+  private final Clock clock;
+  private final Runnable checkCancelled;
+
+  public DatabaseUse(ClusterBackends backends, Clock clock, Runnable checkCancelled) {
+    this.backends = backends;
+    this.clock = clock;
+    this.checkCancelled = checkCancelled;
+  }
+
+  /**
+   * Waits until nobody uses the databases that are gone or renamed afterwards; 55006 when somebody
+   * stays.
+   *
+   * @param force ends their sessions
+   */
+  void end(CatalogSnapshot before, CatalogSnapshot after, boolean force) {
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.before() instanceof DatabaseDescriptor database
+          && !(change.after() instanceof DatabaseDescriptor now
+              && now.name().equals(database.name()))) {
+        end(database, force);
+      }
+    }
+  }
+
+  private void end(DatabaseDescriptor database, boolean force) {
+    List<SessionActivity> users = users(database);
+    for (int look = 0; !users.isEmpty() && look < LOOKS; look++) {
+      if (force) {
+        users.forEach(user -> backends.terminate(user.processId(), Duration.ZERO));
+      }
+      pause();
+      users = users(database);
+    }
+    if (!users.isEmpty()) {
+      throw new SqlException(
+          SqlState.OBJECT_IN_USE,
+          "database \"" + database.name() + "\" is being accessed by other users",
+          users.size() == 1
+              ? "There is 1 other session using the database."
+              : "There are " + users.size() + " other sessions using the database.",
+          null);
+    }
+  }
+
+  private List<SessionActivity> users(DatabaseDescriptor database) {
+    return backends.activities().stream()
+        .filter(session -> session.databaseId() == database.id())
+        .toList();
+  }
+
+  private void pause() {
+    checkCancelled.run();
+    try {
+      clock.sleep(PAUSE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
+    }
+  }
+}

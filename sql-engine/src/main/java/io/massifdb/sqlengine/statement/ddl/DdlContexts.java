@@ -1,0 +1,84 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+
+/** Tells DDL and commands who runs them, and under which catalog they resolve names. */
+public final class DdlContexts {
+  private final SessionContext session;
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final ClusterVersion version;
+  private final SessionTransaction transaction;
+  private final InternalExecutor ownStatements;
+
+  public DdlContexts(
+      SessionContext session,
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      ClusterVersion version,
+      SessionTransaction transaction,
+      InternalExecutor ownStatements) {
+    this.session = session;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.version = version;
+    this.transaction = transaction;
+    this.ownStatements = ownStatements;
+  }
+
+  DdlContext of(CatalogSnapshot catalog) {
+    return of(catalog, session.searchPath().forDefinitions());
+  }
+
+  /** For work outside the session's transaction, whose catalog the search path would lease. */
+  DdlContext withoutSearchPath(CatalogSnapshot catalog) {
+    return of(catalog, List.of());
+  }
+
+  private DdlContext of(CatalogSnapshot catalog, List<String> searchPath) {
+    return new DdlContext(
+        catalog,
+        session.databaseId(),
+        session.user().current(),
+        session.user().session(),
+        searchPath,
+        catalogStore::newId,
+        new DdlValues(session, transaction, planner, ownStatements, version),
+        () -> session.searchPath().makeTemporarySchema(catalogStore::newId),
+        false,
+        session.user().isTrusted());
+  }
+
+  /** Under the transaction's catalog; opens a transaction unless one is open. */
+  public DdlContext current() {
+    transaction.ensure();
+    return of(transaction.catalog());
+  }
+
+  /**
+   * Throws 42501 unless the user may run the statement. The planner does not see such statements.
+   */
+  public void authorize(Statement statement) {
+    Authorizer.check(
+        statement,
+        () -> {
+          transaction.ensure();
+          CatalogSnapshot today = session.user().rights().catalog();
+          // These two name tables of the past, and check today's rights on each of them themselves.
+          boolean namesTables =
+              statement instanceof Statement.LockTable || statement instanceof Statement.CheckTable;
+          return of(namesTables ? transaction.catalog() : today);
+        });
+  }
+}

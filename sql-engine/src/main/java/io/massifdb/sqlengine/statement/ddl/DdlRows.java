@@ -1,0 +1,343 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.table.StorageKeys;
+import io.massifdb.ddl.view.Views;
+import io.massifdb.execution.access.TransactionAccess;
+import io.massifdb.execution.bulk.IndexBackfill;
+import io.massifdb.execution.bulk.TableProbe;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.state.authorization.AccessCheck;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
+import io.massifdb.sqlengine.statement.ddl.rows.DdlJournal;
+import io.massifdb.sqlengine.statement.ddl.rows.RowRewrite;
+import io.massifdb.sqlengine.statement.ddl.rows.StoredCode;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The work on rows that DDL does inside the session's transaction: it rewrites tables, fills
+ * columns and indexes, validates constraints, and fills a table from its query.
+ */
+public final class DdlRows {
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final ClusterVersion version;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+  private final DdlContexts contexts;
+  private final DdlJournal journal;
+
+  private final InternalExecutor ownStatements;
+
+  public DdlRows(
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      ClusterVersion version,
+      SessionTransaction transaction,
+      PlanExecutor executor,
+      DdlContexts contexts,
+      DdlJournal journal) {
+    this.journal = journal;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.version = version;
+    this.transaction = transaction;
+    this.executor = executor;
+    this.contexts = contexts;
+    this.ownStatements = executor.own();
+  }
+
+  /**
+   * Makes the stored rows fit a change that the transaction has just written to its catalog.
+   *
+   * @param moving see {@link #moving}
+   * @param concurrent whether writers go on, who cannot break what it checks
+   */
+  void adapt(
+      Statement statement,
+      SchemaChange change,
+      CatalogSnapshot before,
+      IndexBuilds builds,
+      List<TableDescriptor> moving,
+      boolean concurrent) {
+    Set<Long> updated = new TreeSet<>();
+    journal.adapting(
+        change,
+        before,
+        () -> {
+          for (SchemaChange.Rewrite rewrite : change.rewrites()) {
+            RunAs role = rewriter(rewrite.old().id(), /* movesKeys= */ true, statement, before);
+            new RowRewrite(executor, rewrite).run(role, before, transaction.catalog());
+          }
+          updated.addAll(backfillColumns(change, statement, before));
+        });
+    Set<Long> unfilled = new TreeSet<>(builds.inside());
+    unfilled.removeAll(builds.empty());
+    // Before any check, which might read the index of the key.
+    for (TableDescriptor table : moving) {
+      moveUnderPrimaryKey(table.id());
+      unfilled.remove(table.id());
+    }
+    change.newIndexes().stream()
+        .filter(index -> unfilled.contains(index.tableId()))
+        .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
+    change.checks().forEach(it -> check(it, concurrent || isKeptByWriters(statement, it, before)));
+  }
+
+  /** The tables whose rows the statement moves from a hidden number to their primary key. */
+  List<TableDescriptor> moving(Statement statement, SchemaChange change, CatalogSnapshot before) {
+    if (!(statement instanceof Statement.Alter alter)) {
+      return List.of();
+    }
+    List<TableDescriptor> candidates = StorageKeys.candidates(change, before);
+    List<TableDescriptor> moving =
+        Each.filter(candidates, it -> journal.canRecordMove(it, change.catalog()));
+    // ADD PRIMARY KEY can do with an index, but a conversion would do nothing.
+    if (moving.size() < candidates.size()
+        && Each.any(alter.actions(), it -> it instanceof Statement.AlterAction.AlterPrimaryKey)) {
+      version.require(FormatFeature.ORDERED_CHANGES, "ALTER PRIMARY KEY of a published table");
+      throw new SqlException(
+              SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+              "cannot convert a published table in this transaction")
+          .withHint("Run ALTER PRIMARY KEY in a transaction of its own.");
+    }
+    return moving;
+  }
+
+  private void moveUnderPrimaryKey(long tableId) {
+    CatalogSnapshot before = transaction.catalog();
+    TableDescriptor old = before.table(tableId).orElseThrow();
+    SchemaChange moved = SchemaChange.of(before.with(StorageKeys.underPrimaryKey(old)));
+    CatalogSnapshot after = IndexIds.madeUnique(before, moved, catalogStore::newId).catalog();
+    executor.triggers().requireIdle("ALTER TABLE", before, after);
+    transaction.change(after, List.of());
+    journal.moved(tableId, before);
+    TableDescriptor table = after.table(tableId).orElseThrow();
+    if (executor.bulk().moveRows(old, table, executor.memoryBudget(), ownStatements.evaluation())
+        > 0) {
+      table.indexes().forEach(it -> fillInside(new SchemaChange.NewIndex(tableId, it.id()), true));
+    }
+  }
+
+  /** Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran. */
+  long fillFromQuery(Statement statement, Arguments arguments, CatalogSnapshot before) {
+    return switch (statement) {
+      case Statement.CreateTableAs create when create.withData() ->
+          insertRows(create, arguments, before);
+      case Statement.RefreshMaterializedView refresh -> refresh(refresh, arguments, before);
+      default -> -1;
+    };
+  }
+
+  private long insertRows(
+      Statement.CreateTableAs create, Arguments arguments, CatalogSnapshot before) {
+    long rows = -1;
+    for (TableDescriptor table : transaction.catalog().tablesChangedSince(before)) {
+      if (before.table(table.id()).isEmpty()) {
+        rows =
+            insertRows(
+                table, create.querySql(), arguments, contexts.of(transaction.catalog()).rights());
+      }
+    }
+    return rows;
+  }
+
+  /** Fills a table from a query; the INSERT sees a materialized view as a table. */
+  private long insertRows(
+      TableDescriptor table, String querySql, Arguments arguments, Rights reader) {
+    String columns =
+        table.visibleColumns().stream()
+            .map(column -> Names.quoted(column.name()))
+            .collect(Collectors.joining(", ", " (", ") "));
+    return ownStatements.runUnwatched(
+        table.isMaterializedView() ? ownerOf(table.id()) : RunAs.CALLER,
+        "INSERT INTO " + StoredText.relation(table.id()) + columns + querySql,
+        arguments,
+        asTable(table),
+        reader);
+  }
+
+  private CatalogSnapshot asTable(TableDescriptor table) {
+    return table.isMaterializedView()
+        ? transaction.catalog().with(table.asTable())
+        : transaction.catalog();
+  }
+
+  private long refresh(
+      Statement.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
+    TableDescriptor view = Views.materializedView(statement, contexts.of(transaction.catalog()));
+    if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
+      ownStatements.runUnwatched(
+          ownerOf(view.id()), "DELETE FROM " + qualified(view.id()), asTable(view));
+    }
+    String sql = view.viewSql();
+    if (statement.withData() && sql != null) {
+      CatalogSnapshot catalog = transaction.catalog();
+      Rights owner = contexts.of(catalog).rights().ofViewOwner(view.owner());
+      AccessCheck.require(
+          executor.plans().under(catalog, sql, List.of(), owner).accesses().stream()
+              .filter(Access.OnRelation.class::isInstance)
+              .toList(),
+          catalog,
+          catalog,
+          owner);
+      return insertRows(view, sql, arguments, owner);
+    }
+    return -1;
+  }
+
+  /** Returns the tables that were updated in place, which leaves entries in their new indexes. */
+  private Set<Long> backfillColumns(
+      SchemaChange change, Statement statement, CatalogSnapshot before) {
+    Set<Long> updated = new TreeSet<>();
+    for (long table : ColumnBackfill.tables(change)) {
+      ColumnBackfill fill =
+          new ColumnBackfill(executor, transaction, catalogStore::newId, change, table);
+      boolean copied = fill.run(rewriter(table, /* movesKeys= */ false, statement, before));
+      if (!copied) {
+        updated.add(table);
+      }
+    }
+    return updated;
+  }
+
+  private void fillInside(SchemaChange.NewIndex index, boolean isEmpty) {
+    TableDescriptor table = transaction.catalog().table(index.tableId()).orElseThrow();
+    IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
+    ownStatements.run(
+        ownerOf(table.id()), evaluation -> fill(table, descriptor, isEmpty, evaluation));
+  }
+
+  private void fill(
+      TableDescriptor table,
+      IndexDescriptor descriptor,
+      boolean isEmpty,
+      EvaluationContext evaluation) {
+    TableLayout layout = planner.indexedLayout(table, transaction.catalog());
+    transaction.open().beginStatement();
+    if (isEmpty
+        && executor
+            .bulk()
+            .buildIndex(table, layout, descriptor, executor.memoryBudget(), evaluation)) {
+      return;
+    }
+    var _ =
+        IndexBackfill.runAll(
+            new TransactionAccess(transaction.open(), false, true, null),
+            layout,
+            descriptor.id(),
+            evaluation);
+  }
+
+  /**
+   * Then a row that is written during the check needs none, and the commit need not validate it.
+   */
+  private boolean isKeptByWriters(
+      Statement statement, SchemaChange.NewCheck check, CatalogSnapshot before) {
+    return DdlModes.onlyValidates(statement)
+        && transaction
+            .schema()
+            .committed()
+            .table(check.tableId())
+            .filter(it ->
+                before
+                    .table(it.id())
+                    .filter(own -> constraints(it).equals(constraints(own)))
+                    .isPresent())
+            .isPresent();
+  }
+
+  private static Set<String> constraints(TableDescriptor table) {
+    return Stream.concat(
+            table.checks().stream().map(CheckConstraint::expressionSql),
+            table.foreignKeys().stream().map(it -> Long.toString(it.oid())))
+        .collect(Collectors.toSet());
+  }
+
+  private boolean isViolated(SchemaChange.NewCheck check, boolean keptByWriters) {
+    if (keptByWriters) {
+      return transaction
+          .open()
+          .withoutValidation(() ->
+              ownStatements.ownValue(ownerOf(check.definerId()), ofViolation("1", check)) != null);
+    }
+    return transaction.catalog().table(check.tableId()).filter(it -> !isMoot(check, it)).isPresent()
+        && ownStatements.define(ownerOf(check.definerId()), ofViolation("1", check)) > 0;
+  }
+
+  /**
+   * Spares an empty table the planning of a query. That of a user's CHECK may itself find an error.
+   */
+  private boolean isMoot(SchemaChange.NewCheck check, TableDescriptor table) {
+    return !check.error().state().equals(SqlState.CHECK_VIOLATION)
+        && !table.isPartitioned()
+        && TableProbe.count(table, transaction.open(), 1) == 0;
+  }
+
+  private String ofViolation(String value, SchemaChange.NewCheck check) {
+    return "SELECT %s FROM %s AS %s WHERE %s LIMIT 1"
+        .formatted(value, qualified(check.tableId()), SchemaChange.ROW, check.violated());
+  }
+
+  private void check(SchemaChange.NewCheck check, boolean keptByWriters) {
+    if (isViolated(check, keptByWriters)) {
+      String detail = check.detail();
+      throw detail != null
+              && ownStatements.ownValue(ownerOf(check.definerId()), ofViolation(detail, check))
+                  instanceof String text
+          ? check.error().withDetail(text)
+          : check.error();
+    }
+  }
+
+  private RunAs.OwningRole ownerOf(long id) {
+    CatalogSnapshot catalog = transaction.catalog();
+    return RunAs.ownerOf(catalog.relation(id).orElseThrow(), catalog);
+  }
+
+  /// One pass computes both the DEFAULT or USING of an ALTER TABLE and the table's own expressions.
+  /// It keeps the caller's rights, as in PostgreSQL, only if it can run no code of another role.
+  private RunAs rewriter(
+      long tableId, boolean movesKeys, Statement statement, CatalogSnapshot before) {
+    TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
+    if (!(statement instanceof Statement.Alter)) {
+      return ownerOf(tableId);
+    }
+    return StoredCode.runsInRewrite(
+            before.table(tableId).orElse(table), table, movesKeys, transaction.catalog())
+        ? new RunAs.InPlaceOfCaller(ownerOf(tableId).role())
+        : RunAs.CALLER;
+  }
+
+  private String qualified(long tableId) {
+    CatalogSnapshot catalog = transaction.catalog();
+    return Names.qualified(catalog.table(tableId).orElseThrow(), catalog);
+  }
+}

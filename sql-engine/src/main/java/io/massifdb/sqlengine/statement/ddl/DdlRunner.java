@@ -1,0 +1,410 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.definition.Definitions;
+import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.partition.PartitionUpkeep;
+import io.massifdb.ddl.publication.ReplicatedTables;
+import io.massifdb.ddl.statement.DdlStatements;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.table.KeyChange;
+import io.massifdb.ddl.table.Truncation;
+import io.massifdb.ddl.type.DroppedFields;
+import io.massifdb.ddl.type.TableRowTypes;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.OwnerWork;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.execution.retry.Attempts;
+import io.massifdb.sqlengine.state.RangeAdministration;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.authorization.TypeUsage;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.statement.ddl.job.DetachSteps;
+import io.massifdb.sqlengine.statement.ddl.job.IndexStates;
+import io.massifdb.sqlengine.statement.ddl.rows.DdlJournal;
+import io.massifdb.sqlengine.statement.ddl.rows.RowRewrite;
+import io.massifdb.sqlengine.statement.job.BackupStatements;
+import io.massifdb.sqlengine.transaction.SchemaWork;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.RoutineChange;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Runs DDL: computes the next catalog, takes the locks that the change needs ({@link DdlLocks}) and
+ * adapts the rows in the session's transaction. After the commit {@link DdlCommit} tells all nodes.
+ *
+ * <p>An index that a statement creates or drops all alone goes through {@link IndexSteps} instead,
+ * so that others can go on using its table.
+ */
+public final class DdlRunner {
+  private final SessionContext session;
+  private final CatalogStore catalogStore;
+  private final BackupStatements backups;
+  private final StatementPlanner planner;
+  private final RangeAdministration ranges;
+  private final ClusterVersion version;
+  private final ClusterSettings settings;
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final Attempts attempts;
+  private final PlanExecutor executor;
+  private final DdlContexts contexts;
+  private final DdlDispatcher dispatcher;
+
+  private final DdlRows rows;
+  private final LargeObjectOwners largeObjects;
+  private final DdlJournal journal;
+  private final DatabaseUse databaseUse;
+
+  /** Of a CREATE TABLE AS; -1 when it made none. */
+  private long rowsWritten;
+
+  public DdlRunner(
+      SessionContext session,
+      CatalogStore catalogStore,
+      BackupStatements backups,
+      StatementPlanner planner,
+      RangeAdministration ranges,
+      ClusterVersion version,
+      ClusterSettings settings,
+      ResultSink results,
+      SessionTransaction transaction,
+      Attempts attempts,
+      PlanExecutor executor,
+      DdlContexts contexts,
+      DdlDispatcher dispatcher,
+      DdlJournal journal,
+      DdlRows rows,
+      DatabaseUse databaseUse,
+      LargeObjectOwners largeObjects) {
+    this.session = session;
+    this.catalogStore = catalogStore;
+    this.backups = backups;
+    this.planner = planner;
+    this.ranges = ranges;
+    this.version = version;
+    this.settings = settings;
+    this.results = results;
+    this.transaction = transaction;
+    this.attempts = attempts;
+    this.executor = executor;
+    this.contexts = contexts;
+    this.dispatcher = dispatcher;
+
+    this.journal = journal;
+    this.rows = rows;
+    this.databaseUse = databaseUse;
+    this.largeObjects = largeObjects;
+  }
+
+  public void run(ParsedStatement parsed, Arguments arguments) {
+    arguments.requireFor(parsed);
+    transaction.ensure();
+    rowsWritten = -1;
+    if (transaction.isReadOnly()) {
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          "cannot execute "
+              + DdlTags.of(parsed.statement(), rowsWritten)
+              + " in a read-only transaction");
+    }
+    switch (parsed.statement()) {
+      case Statement.Truncate truncate -> truncateWithTriggers(truncate);
+      case Statement.Alter alter when isSplit(alter) -> split(alter);
+      case Statement statement ->
+          transaction
+              .schema()
+              .runDdl(() -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
+    }
+    results.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
+  }
+
+  private void changeCatalog(
+      Statement statement, boolean onlyStatement, String sql, Arguments arguments) {
+    CatalogSnapshot before = withDefinitionsResolved();
+    session.user().requireRole(before);
+    DdlContext context = contexts.of(before);
+    Authorizer.check(statement, () -> context);
+    boolean concurrently = onlyStatement && DdlModes.saysConcurrently(statement);
+    Runnable lockNamed = () -> locks(statement, concurrently, context).named().take();
+    SchemaChange change = orAfterWaiting(() -> compute(statement, arguments, context), lockNamed);
+    if (RowRewrite.hasCompany(change, before)) {
+      lockNamed.run();
+      turnKeysIntoIndexes(statement, change, context);
+      changeCatalog(statement, false, sql, arguments);
+      return;
+    }
+    change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
+    DroppedFields fields = DroppedFields.of(statement, change.catalog(), context);
+    for (SchemaChange.Notice warning : fields.warnings()) {
+      change = change.with(warning);
+    }
+    change = withConsequences(statement, change, context);
+    if (change.catalog() == before) {
+      lockNamed.run();
+      tell(change);
+      return;
+    }
+    if (session.user().isRestricted()) {
+      OwnerWork.requireNoTemporary(before, change.catalog());
+    }
+    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
+
+    apply(
+        statement,
+        IndexIds.madeUnique(before, change, context.newId()),
+        context,
+        onlyStatement && fields.conversions().isEmpty(),
+        sql);
+    for (String conversion : fields.conversions()) {
+      changeCatalog(SqlParser.parseOne(conversion).statement(), false, sql, arguments);
+    }
+    rowsWritten = rows.fillFromQuery(statement, arguments, before);
+  }
+
+  /** The statement then runs as a whole, and moves the rows under the key that it builds. */
+  private void turnKeysIntoIndexes(Statement statement, SchemaChange wanted, DdlContext context) {
+    CatalogSnapshot before = context.catalog();
+    SchemaChange change =
+        PartitionUpkeep.settled(KeyChange.asIndexes(wanted, context), statement, context);
+    change =
+        IndexIds.madeUnique(before, withConsequences(statement, change, context), context.newId());
+    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
+    locks(statement, false, context).changing(change, catalogStore.needsFences()).reading().take();
+    transaction.change(change.catalog(), List.of());
+    rows.adapt(
+        statement,
+        change,
+        before,
+        IndexBuilds.of(change, before, false, false, transaction),
+        List.of(),
+        false);
+  }
+
+  private DdlLocks locks(Statement statement, boolean concurrent, DdlContext context) {
+    return new DdlLocks(statement, concurrent, context, transaction.schema());
+  }
+
+  private SchemaChange compute(Statement statement, Arguments arguments, DdlContext context) {
+    SchemaChange change =
+        DdlStatements.withDefaultGrants(
+            Definitions.settled(dispatcher.change(statement, arguments, context), context),
+            context);
+    TypeUsage.requireForNewUses(change.catalog(), context);
+    return KeyChange.settled(change, context.catalog());
+  }
+
+  /**
+   * An error stands only once the statement has waited for its table, which another may be
+   * changing.
+   */
+  private static <T> T orAfterWaiting(Supplier<T> step, Runnable lockNamed) {
+    try {
+      return step.get();
+    } catch (SqlException e) {
+      if (e.state().code().matches("(42|2B|0A)...|55000|55006")
+          && !e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
+        lockNamed.run();
+      }
+      throw e;
+    }
+  }
+
+  private SchemaChange withConsequences(
+      Statement statement, SchemaChange computed, DdlContext context) {
+    CatalogSnapshot before = context.catalog();
+    SchemaChange change =
+        TableRowTypes.settled(computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
+    change = ReplicatedTables.settled(change, statement, before);
+    ReplicationDdl.check(before, change.catalog(), planner, version);
+    largeObjects.follow(statement, context, change.catalog());
+    change = backups.followRoles(statement, context, change, transaction);
+    if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
+      databaseUse.end(before, change.catalog(), drop.cascade());
+    } else if (statement instanceof Statement.Alter alter
+        && alter.kind() == Statement.ObjectKind.DATABASE) {
+      databaseUse.end(before, change.catalog(), false);
+    }
+    return change;
+  }
+
+  private void tell(SchemaChange change) {
+    change
+        .notices()
+        .forEach(it ->
+            results.notice(
+                it.sqlState().startsWith("01") ? "WARNING" : "NOTICE",
+                it.sqlState(),
+                it.message(),
+                it.detail()));
+  }
+
+  private void apply(
+      Statement statement, SchemaChange computed, DdlContext context, boolean alone, String sql) {
+    CatalogSnapshot before = context.catalog();
+    boolean fences = catalogStore.needsFences();
+    boolean concurrent =
+        alone
+            && ConcurrentChanges.isPossible(statement, before, computed, fences)
+            && (!(statement instanceof Statement.Alter)
+                || settings.isActive(FormatFeature.PENDING_DETACH));
+    SchemaChange change = ConcurrentChanges.adapted(statement, concurrent, computed, context);
+    List<TableDescriptor> moving = rows.moving(statement, change, before);
+    boolean mayRunJobs =
+        concurrent
+            || (alone
+                && moving.isEmpty()
+                && !(statement instanceof Statement.Reindex)
+                && !PartitionUpkeep.spansTree(before, change.catalog()));
+    boolean inJob = concurrent || (mayRunJobs && !ConcurrentChanges.indexesExpressions(change));
+    for (TableDescriptor leaving : DetachSteps.finalizedBy(statement, context)) {
+      locks(statement, false, context).named().take();
+      DetachSteps.awaitOlderUsers(leaving, before, transaction.locks().owner());
+    }
+    locks(statement, concurrent, context)
+        .named()
+        .changing(change, fences)
+        .emptying(moving)
+        .forJobs(inJob ? change.newIndexes() : List.of())
+        .reading()
+        .take();
+    tell(change);
+    IndexBuilds builds = IndexBuilds.of(change, before, inJob, concurrent, transaction);
+    List<SchemaWork> work = builds.work(change, sql);
+    CatalogSnapshot after = IndexStates.publicWhereOwn(change, builds.inside());
+    if (mayRunJobs) {
+      after =
+          IndexStates.retiring(
+              transaction.schema().committed(), before, after, concurrent, work, sql);
+    }
+    if (concurrent && statement instanceof Statement.Alter detach) {
+      work.add(new SchemaWork.FinalizeDetach(DetachSteps.partition(detach, context).id()));
+    }
+    transaction.change(after, work);
+    if (statement instanceof Statement.DefineRoutine(RoutineChange.Create _)) {
+      transaction.change(executor.routines().validated(before, after), List.of());
+      locks(statement, false, context).reading().take();
+    }
+    planGeneratedColumns(before, after);
+    rows.adapt(statement, change, before, builds, moving, concurrent);
+  }
+
+  /**
+   * The catalog to change. The first DDL in a database of an earlier release resolves its
+   * definitions, while their names still mean what they meant.
+   */
+  private CatalogSnapshot withDefinitionsResolved() {
+    CatalogSnapshot found = transaction.catalog();
+    CatalogSnapshot resolved = Definitions.migrated(contexts.of(found));
+    if (resolved.changesSince(found).isEmpty()) {
+      return found;
+    }
+    transaction.change(resolved, List.of());
+    return transaction.catalog();
+  }
+
+  /** Only the planner sees whether a new generated value would depend on the session. */
+  private void planGeneratedColumns(CatalogSnapshot before, CatalogSnapshot after) {
+    for (TableDescriptor table : after.tablesChangedSince(before)) {
+      List<ColumnDescriptor> old =
+          before.table(table.id()).map(TableDescriptor::columns).orElse(List.of());
+      if (!table.isView()
+          && table.columns().stream().anyMatch(it -> it.isGenerated() && !old.contains(it))) {
+        var _ =
+            executor
+                .plans()
+                .under(
+                    table.isMaterializedView() ? after.with(table.asTable()) : after,
+                    "INSERT INTO " + Names.qualified(table, after) + " DEFAULT VALUES");
+      }
+    }
+  }
+
+  /**
+   * The transaction does one thing: if a job for that fails after the commit, nothing is left of
+   * it.
+   */
+  private boolean isAlone(Statement statement) {
+    return attempts.isAlone()
+        && !(statement instanceof Statement.Alter alter
+            && (alter.actions().size() > 1
+                || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
+  }
+
+  private void truncateWithTriggers(Statement.Truncate statement) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    transaction
+        .schema()
+        .runDdl(() -> {
+          contexts.authorize(statement);
+          DdlContext context = contexts.of(transaction.catalog());
+          tables.clear();
+          tables.addAll(
+              orAfterWaiting(
+                  () -> Truncation.tables(statement, context),
+                  () -> locks(statement, false, context).named().take()));
+          locks(statement, false, context).emptying(tables).take();
+        });
+    executor.triggers().fireForTruncate(tables, Trigger.Time.BEFORE);
+    transaction.schema().runDdl(() -> truncate(statement));
+    executor.triggers().fireForTruncate(tables, Trigger.Time.AFTER);
+  }
+
+  private void truncate(Statement.Truncate statement) {
+    CatalogSnapshot before = transaction.catalog();
+    DdlContext context = contexts.of(before);
+    Authorizer.check(statement, () -> context);
+    CatalogSnapshot after = before;
+    List<Long> emptied = new ArrayList<>();
+    for (TableDescriptor table : Truncation.tables(statement, context)) {
+      emptied.add(table.id());
+      after = after.with(Truncation.emptied(after.table(table.id()).orElseThrow()));
+      if (statement.restartIdentity()) {
+        after = Truncation.restarted(table.id(), after, context.newId());
+      }
+    }
+    after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
+    executor.triggers().requireIdle("TRUNCATE", before, after);
+    locks(statement, false, context).changing(SchemaChange.of(after), false).take();
+    transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
+    journal.truncated(emptied);
+  }
+
+  private static boolean isSplit(Statement.Alter alter) {
+    return alter.actions().stream()
+        .anyMatch(it ->
+            it instanceof Statement.AlterAction.SplitAt
+                || it instanceof Statement.AlterAction.Unsplit);
+  }
+
+  private void split(Statement.Alter alter) {
+    SplitPoints points = new SplitPoints(session.searchPath(), executor);
+    contexts.authorize(alter);
+    if (alter.actions().getFirst() instanceof Statement.AlterAction.Unsplit(var which)) {
+      if (which.isEmpty()) {
+        ranges.unsplitAll(points.all(alter));
+      }
+      points.of(alter).forEach(ranges::unsplitAt);
+    } else {
+      points.of(alter).forEach(ranges::splitAt);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.execution.bulk.TableProbe;
+import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
+import io.massifdb.sqlengine.transaction.SchemaWork;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// Decides where a statement's new indexes are built: in its transaction, or by jobs after it.
+///
+/// @param inside the tables whose indexes the transaction fills itself
+/// @param empty those of them that have no rows
+/// @param large the tables whose job would keep writers away for long
+record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
+  private static final int SMALL_ROWS = 1_000;
+
+  /// The statement has its locks.
+  static IndexBuilds of(
+      SchemaChange change,
+      CatalogSnapshot before,
+      boolean inJob,
+      boolean concurrent,
+      SessionTransaction transaction) {
+    IndexBuilds builds =
+        new IndexBuilds(
+            new TreeSet<>(ColumnBackfill.tables(change)), new TreeSet<>(), new TreeSet<>());
+    change.rewrites().forEach(it -> builds.inside.add(it.old().id()));
+    for (SchemaChange.NewIndex index : change.newIndexes()) {
+      long table = index.tableId();
+      if (!inJob || transaction.schema().committed().table(table).isEmpty()) {
+        builds.inside.add(table);
+      } else if (!concurrent && !builds.inside.contains(table)) {
+        int rows =
+            TableProbe.count(before.table(table).orElseThrow(), transaction.open(), SMALL_ROWS + 1);
+        if (rows == 0) {
+          builds.inside.add(table);
+          builds.empty.add(table);
+        } else if (rows > SMALL_ROWS) {
+          builds.large.add(table);
+        }
+      }
+    }
+    return builds;
+  }
+
+  /// What is left for after the commit.
+  List<SchemaWork> work(SchemaChange change, String sql) {
+    List<SchemaWork> work = new ArrayList<>();
+    change.newIndexes().stream()
+        .filter(it -> !inside.contains(it.tableId()))
+        .forEach(it -> work.add(new SchemaWork.FillIndex(it, sql, large.contains(it.tableId()))));
+    change.restarts().forEach(it -> work.add(new SchemaWork.Restart(it)));
+    return work;
+  }
+}

@@ -1,0 +1,93 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.transaction.context.SearchPath;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of {@code ALTER TABLE t SPLIT AT VALUES (...)} and of {@code UNSPLIT}: leading columns
+ * of the primary key, constants only.
+ */
+final class SplitPoints {
+  private final SearchPath searchPath;
+  private final PlanExecutor executor;
+
+  SplitPoints(SearchPath searchPath, PlanExecutor executor) {
+    this.searchPath = searchPath;
+    this.executor = executor;
+  }
+
+  List<Key> of(Statement.Alter alter) {
+    TableDescriptor table = searchPath.table(alter.name());
+    IndexLayout primary = TableLayout.of(table, "").primary();
+    List<Key> keys = new ArrayList<>();
+    Class<?> kind = alter.actions().getFirst().getClass();
+    for (Statement.AlterAction action : alter.actions()) {
+      if (action.getClass() != kind) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED, "SPLIT AT cannot be combined with other actions");
+      }
+      for (List<Expr> point : points(action)) {
+        keys.add(key(table, primary, point));
+      }
+    }
+    return keys;
+  }
+
+  /** Where all keys of the table lie. */
+  KeySpan all(Statement.Alter alter) {
+    return KeySpan.prefix(new Key(KeyCodec.tablePrefix(searchPath.table(alter.name()).id())));
+  }
+
+  private static List<List<Expr>> points(Statement.AlterAction action) {
+    if (action instanceof Statement.AlterAction.SplitAt(var points)) {
+      return points;
+    }
+    if (action instanceof Statement.AlterAction.Unsplit(var points)) {
+      return points;
+    }
+    throw new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED, "SPLIT AT cannot be combined with other actions");
+  }
+
+  private Key key(TableDescriptor table, IndexLayout primary, List<Expr> point) {
+    List<KeyColumn> columns = primary.keyColumns();
+    if (point.size() > columns.size()) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "a split point has %d values but the primary key has %d columns"
+              .formatted(point.size(), columns.size()));
+    }
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int i = 0; i < point.size(); i++) {
+      values.add(
+          TextParser.parse(
+              text(point.get(i)), columns.get(i).type(), executor.evaluation(List.of())));
+    }
+    return new Key(
+        KeyCodec.encode(
+            table.id(), table.primary().id(), columns.subList(0, values.size()), values));
+  }
+
+  private static String text(Expr node) {
+    if (node instanceof Expr.Literal literal && literal.kind() != Expr.Literal.Kind.NULL) {
+      return literal.text();
+    }
+    throw new SqlException(
+        SqlState.FEATURE_NOT_SUPPORTED, "split points are constants that are not null");
+  }
+}

@@ -1,0 +1,159 @@
+package io.massifdb.sqlengine.statement.ddl;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableProperties;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.cascade.Dependencies;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.table.KeyChange;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.statement.ddl.job.IndexSteps;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SearchPath;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The end of a session's temporary tables. They are tables like any other, in a schema of their own
+ * that {@link SearchPath} puts in front.
+ */
+public final class TemporaryTables {
+  private final SessionContext session;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogStore;
+  private final StatementPlanner planner;
+  private final SpillSpace spill;
+  private final Clock clock;
+  private final SessionTransaction transaction;
+  private final InternalExecutor statements;
+  private final DdlContexts contexts;
+
+  public TemporaryTables(
+      SessionContext session,
+      TransactionCoordinator transactions,
+      CatalogStore catalogStore,
+      StatementPlanner planner,
+      SpillSpace spill,
+      Clock clock,
+      SessionTransaction transaction,
+      InternalExecutor statements,
+      DdlContexts contexts) {
+    this.session = session;
+    this.transactions = transactions;
+    this.catalogStore = catalogStore;
+    this.planner = planner;
+    this.spill = spill;
+    this.clock = clock;
+    this.transaction = transaction;
+    this.statements = statements;
+    this.contexts = contexts;
+  }
+
+  /** Before COMMIT: what ON COMMIT says. */
+  public void beforeCommit() {
+    // SET and SHOW must not need the catalog, which a node without a quorum cannot read.
+    if (session.searchPath().temporarySchema().isEmpty()) {
+      return;
+    }
+    CatalogSnapshot catalog = transaction.catalog();
+    SchemaDescriptor schema = schema(catalog).orElse(null);
+    if (schema == null) {
+      return;
+    }
+    for (Relation relation : catalog.relationsIn(schema.id())) {
+      if (relation instanceof TableDescriptor table) {
+        switch (table.properties().onCommit()) {
+          case KEEP -> {}
+          case DELETE_ROWS -> deleteRows(table, catalog);
+          case DROP -> {
+            CatalogSnapshot rest =
+                Dependencies.withoutRelation(table, true, contexts.of(transaction.catalog()));
+            KeyChange.requireNoneDropped(transaction.catalog(), rest);
+            transaction.open().beginStatement();
+            transaction.change(rest, List.of());
+          }
+        }
+      }
+    }
+  }
+
+  /** No foreign key acts here, so a table that keeps its rows would be left with orphans. */
+  private void deleteRows(TableDescriptor table, CatalogSnapshot catalog) {
+    String delete = "DELETE FROM ONLY " + Names.qualified(table, catalog);
+    if (statements.runUnwatched(RunAs.ownerOf(table, catalog), delete, catalog) == 0) {
+      return;
+    }
+    List<Long> ancestors = Each.map(PartitionTree.ancestors(catalog, table), TableDescriptor::id);
+    for (Relation relation : catalog.relationsIn(table.schemaId())) {
+      if (relation instanceof TableDescriptor child
+          && child.properties().onCommit() == TableProperties.OnCommit.KEEP
+          && Each.any(
+              child.foreignKeys(),
+              key ->
+                  key.referencedTableId() == table.id()
+                      || ancestors.contains(key.referencedTableId()))) {
+        throw new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "unsupported ON COMMIT and foreign key combination",
+            "Table \"%s\" references \"%s\", but they do not have the same ON COMMIT setting."
+                .formatted(child.name(), table.name()),
+            null);
+      }
+    }
+  }
+
+  /** DISCARD TEMP, or the end of the session. */
+  public void drop() {
+    if (session.searchPath().temporarySchema().isEmpty()) {
+      return;
+    }
+    new IndexSteps(
+            transactions,
+            catalogStore,
+            planner,
+            spill,
+            clock,
+            statements.evaluation(),
+            session.interruption()::check,
+            transaction.locks().owner(),
+            0)
+        .inOwnTransaction(this::without)
+        .ifPresent(commit -> catalogStore.publish(commit, Set.of(), List.of(), () -> {}));
+  }
+
+  private Optional<SchemaDescriptor> schema(CatalogSnapshot catalog) {
+    String name = session.searchPath().temporarySchema();
+    return name.isEmpty() ? Optional.empty() : catalog.schema(session.databaseId(), name);
+  }
+
+  private CatalogSnapshot without(CatalogSnapshot catalog) {
+    SchemaDescriptor schema = schema(catalog).orElse(null);
+    if (schema == null) {
+      return catalog;
+    }
+    CatalogSnapshot rest = catalog;
+    for (Relation relation : catalog.relationsIn(schema.id())) {
+      rest = rest.withoutRelation(relation.id());
+    }
+    // Views and defaults of other schemas may refer to them.
+    for (Relation relation : catalog.relationsIn(schema.id())) {
+      rest = Dependencies.without(relation.id(), 0, contexts.withoutSearchPath(rest));
+    }
+    KeyChange.requireNoneDropped(catalog, rest);
+    return rest.withoutSchema(schema.id());
+  }
+}

@@ -1,0 +1,63 @@
+package io.massifdb.sqlengine.statement.ddl.job;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
+import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// What a pending detach waits for before it is finalized.
+public final class DetachSteps {
+  private DetachSteps() {}
+
+  public static TableDescriptor partition(Statement.Alter detach, DdlContext context) {
+    return context.table(((AlterAction.DetachPartition) detach.actions().getFirst()).name());
+  }
+
+  public static List<TableDescriptor> finalizedBy(Statement statement, DdlContext context) {
+    List<TableDescriptor> tables = new ArrayList<>();
+    if (statement instanceof Statement.Alter alter) {
+      for (AlterAction action : alter.actions()) {
+        if (action instanceof AlterAction.DetachPartition detach && detach.finalizes()) {
+          tables.add(context.table(detach.name()));
+        }
+      }
+    }
+    return tables;
+  }
+
+  /// Waits for those who reach the table through its parent. Writers of the tables that it refers
+  /// to do so when they look for children, and a REPEATABLE READ transaction may yet become one.
+  public static void awaitOlderUsers(
+      TableDescriptor leaving, CatalogSnapshot catalog, LockOwner owner) {
+    leaving.foreignKeys().stream()
+        .flatMap(it -> catalog.table(it.referencedTableId()).stream())
+        .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
+        .map(TableDescriptor::id)
+        .distinct()
+        .forEach(id -> owner.awaitOlderUsers(id, false, leaving.databaseId()));
+    owner.awaitOlderUsers(leaving.partitioning().leavesId(), true, 0);
+    // PostgreSQL waits for the users of the tables that refer to the parent too.
+    catalog
+        .referencing(leaving.partitioning().leavesId())
+        .forEach(it -> owner.awaitOlderUsers(it.id(), true, 0));
+    // Its own writers may have deferred checks of the parent's keys.
+    PartitionTree.subtree(catalog, leaving).forEach(it -> owner.awaitOlderUsers(it.id(), false, 0));
+  }
+
+  /// The locks that keep the last step from failing an open GRANT on one of its two tables.
+  public static List<LockRequest> definitions(long tableId, CatalogSnapshot catalog) {
+    return catalog.table(tableId).stream()
+        .flatMap(it -> Stream.of(it.partitioning().leavesId(), it.id()))
+        .map(id -> LockName.definition(id).in(LockMode.EXCLUSIVE))
+        .toList();
+  }
+}

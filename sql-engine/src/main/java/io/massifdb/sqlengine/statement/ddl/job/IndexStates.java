@@ -1,0 +1,140 @@
+package io.massifdb.sqlengine.statement.ddl.job;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.SchemaState;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.sqlengine.transaction.SchemaWork;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+
+/** The states in which a DDL statement leaves the indexes that it creates and drops. */
+public final class IndexStates {
+  /** How the names of dropped indexes begin while they are still maintained. */
+  private static final String RETIRED = "........dropped.";
+
+  /** How the name of a copy begins that will replace an index; the id of that index follows. */
+  private static final String REBUILT = "........rebuilt.";
+
+  private IndexStates() {}
+
+  /** Turns the change of a REINDEX into one that adds a copy beside each index. */
+  public static SchemaChange rebuiltBeside(
+      CatalogSnapshot before, SchemaChange change, LongSupplier newOid) {
+    CatalogSnapshot catalog = change.catalog();
+    for (SchemaChange.NewIndex each : change.newIndexes()) {
+      TableDescriptor table = catalog.table(each.tableId()).orElseThrow();
+      IndexDescriptor fresh = table.findIndex(each.indexId()).orElseThrow();
+      IndexDescriptor old =
+          before.table(table.id()).flatMap(it -> it.index(fresh.name())).orElseThrow();
+      IndexDescriptor copy =
+          fresh.asCopy(newOid.getAsLong(), REBUILT + old.id()).withState(SchemaState.DELETE_ONLY);
+      catalog = catalog.with(table.withoutIndex(fresh.id()).withIndex(old).withIndex(copy));
+    }
+    return new SchemaChange(
+        catalog,
+        change.newIndexes(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of(),
+        change.notices());
+  }
+
+  /** The id of the index that this copy will replace. */
+  static OptionalInt replacedBy(IndexDescriptor index) {
+    return index.name().matches(Pattern.quote(REBUILT) + "\\d{1,9}")
+        ? OptionalInt.of(Integer.parseInt(index.name().substring(REBUILT.length())))
+        : OptionalInt.empty();
+  }
+
+  /**
+   * Makes a filled index public. A copy takes the name and the oid of its original, which retires.
+   */
+  static TableDescriptor published(TableDescriptor table, IndexDescriptor index) {
+    OptionalInt replaced = replacedBy(index);
+    if (replaced.isEmpty()) {
+      return table.withIndex(index.withState(SchemaState.PUBLIC));
+    }
+    IndexDescriptor old =
+        table
+            .findIndex(replaced.getAsInt())
+            .filter(it ->
+                it.state().isPublic()
+                    && it.columns().equals(index.columns())
+                    && it.id() != table.primary().id())
+            .orElse(null);
+    return old == null
+        ? table.withIndex(retired(index))
+        : table
+            .withoutIndex(old.id())
+            .withIndex(old.withId(index.id()).withPredicateChanged(index.predicateChanged()))
+            .withIndex(retired(old.asCopy(index.oid(), old.name())));
+  }
+
+  private static IndexDescriptor retired(IndexDescriptor index) {
+    return index.withName(RETIRED + index.id() + "........").withState(SchemaState.WRITE_ONLY);
+  }
+
+  /** A new index of a table that no other transaction uses is public at once. */
+  public static CatalogSnapshot publicWhereOwn(SchemaChange change, Set<Long> created) {
+    CatalogSnapshot catalog = change.catalog();
+    for (SchemaChange.NewIndex index : change.newIndexes()) {
+      if (created.contains(index.tableId())) {
+        catalog = withState(catalog, index, SchemaState.PUBLIC);
+      }
+    }
+    return catalog;
+  }
+
+  /**
+   * Others read a dropped index until they have moved on, so it stays, maintained and under no name
+   * of the user's, until nobody does.
+   */
+  public static CatalogSnapshot retiring(
+      CatalogSnapshot committed,
+      CatalogSnapshot before,
+      CatalogSnapshot after,
+      boolean concurrent,
+      List<SchemaWork> work,
+      String sql) {
+    CatalogSnapshot result = after;
+    for (TableDescriptor changed : after.tablesChangedSince(before)) {
+      TableDescriptor table = changed;
+      TableDescriptor old = before.table(table.id()).orElse(null);
+      if (old == null
+          || !(concurrent || table.isShapedAs(old)) // locked: nobody reads it any more
+          || committed.table(old.id()).isEmpty()) {
+        continue;
+      }
+      for (IndexDescriptor index : old.publicIndexes()) {
+        if (table.findIndex(index.id()).isEmpty()) {
+          // The columns that stand for its expressions stay as long as it does.
+          table = table.withColumns(old.columns()).withIndex(retired(index));
+          SchemaChange.NewIndex dropped = new SchemaChange.NewIndex(old.id(), index.id());
+          work.add(new SchemaWork.RetireIndex(dropped, sql));
+          result = result.with(table);
+        }
+      }
+    }
+    return result;
+  }
+
+  /** Whether an index that is not public is on its way out. */
+  static boolean isRetired(IndexDescriptor index) {
+    return index.name().startsWith(RETIRED);
+  }
+
+  private static CatalogSnapshot withState(
+      CatalogSnapshot catalog, SchemaChange.NewIndex index, SchemaState state) {
+    TableDescriptor table = catalog.table(index.tableId()).orElseThrow();
+    IndexDescriptor descriptor = table.findIndex(index.indexId()).orElseThrow();
+    return catalog.with(
+        table.withIndex(descriptor.withState(state)).withVersion(table.version() + 1));
+  }
+}

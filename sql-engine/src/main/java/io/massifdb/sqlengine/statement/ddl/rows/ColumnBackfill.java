@@ -1,0 +1,189 @@
+package io.massifdb.sqlengine.statement.ddl.rows;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TableTriggers;
+import io.massifdb.ddl.Names;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.index.IndexIds;
+import io.massifdb.ddl.table.Truncation;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * Gives existing rows their values in the columns that a statement adds or replaces. A small table
+ * is updated in place. A large one is copied to a new primary index by ingestion; its rows keep
+ * their keys, so its other indexes stay valid (ADR 0043).
+ */
+public final class ColumnBackfill {
+  private final PlanExecutor executor;
+  private final SessionTransaction transaction;
+  private final LongSupplier newId;
+  private final long tableId;
+
+  /** By the id of the new column. */
+  private final Map<Integer, SchemaChange.NewValue> replaced = new TreeMap<>();
+
+  /** Columns that get their default or are generated. */
+  private final Set<Integer> computed = new TreeSet<>();
+
+  /** The transaction's catalog must already hold the change. */
+  public ColumnBackfill(
+      PlanExecutor executor,
+      SessionTransaction transaction,
+      LongSupplier newId,
+      SchemaChange change,
+      long tableId) {
+    this.executor = executor;
+    this.transaction = transaction;
+    this.newId = newId;
+    this.tableId = tableId;
+    for (SchemaChange.NewValue value : change.newValues()) {
+      if (value.tableId() == tableId) {
+        if (replaced.containsKey(value.old().id())) {
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "cannot alter type of column \"" + value.old().name() + "\" twice");
+        }
+        replaced.put(value.columnId(), value);
+      }
+    }
+    for (SchemaChange.NewDefault added : change.newDefaults()) {
+      if (added.tableId() == tableId) {
+        table().column(added.column()).ifPresent(column -> computed.add(column.id()));
+      }
+    }
+  }
+
+  /** The tables whose rows the change computes. */
+  public static Set<Long> tables(SchemaChange change) {
+    Set<Long> tables = new TreeSet<>();
+    change.newValues().forEach(value -> tables.add(value.tableId()));
+    change.newDefaults().forEach(column -> tables.add(column.tableId()));
+    return tables;
+  }
+
+  /** Returns whether the statement's new indexes are still empty: updates leave entries in them. */
+  public boolean run(RunAs role) {
+    if (Truncation.mayMove(table()) && executor.bulk().isLarge(table())) {
+      copy(role);
+      return true;
+    }
+    new ColumnRewrite(executor.own(), transaction.catalog())
+        .fill(role, List.copyOf(replaced.values()));
+    updateComputed(role);
+    return false;
+  }
+
+  private TableDescriptor table() {
+    TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
+    // An index on virtual columns either keeps its entries or is built afterwards.
+    return (table.isMaterializedView() ? table.asTable() : table).withoutVirtualColumns();
+  }
+
+  private void copy(RunAs role) {
+    TableDescriptor source = plain(table());
+    for (SchemaChange.NewValue value : replaced.values()) {
+      source =
+          source
+              .withColumn(value.columnId(), it -> it.withName("?new?" + it.id()).withHidden(true))
+              .withColumn(value.old().id(), _ -> value.old());
+    }
+    movePrimaryIndex();
+    TableDescriptor target = plain(table());
+    RowCopy copy = new RowCopy(executor);
+    for (ColumnDescriptor column : target.publicColumns()) {
+      if (!computed.contains(column.id())) {
+        SchemaChange.NewValue value = replaced.get(column.id());
+        copy.set(column.name(), value == null ? Names.quoted(column.name()) : value.value());
+      }
+    }
+    copy.run(role, transaction.catalog(), source, transaction.catalog(), target);
+  }
+
+  private void movePrimaryIndex() {
+    CatalogSnapshot before = transaction.catalog();
+    TableDescriptor table = before.table(tableId).orElseThrow();
+    TableDescriptor moved =
+        table
+            .withPrimary(table.primary().withId(table.nextIndexId()))
+            .withVersion(table.version() + 1);
+    SchemaChange change = IndexIds.madeUnique(before, SchemaChange.of(before.with(moved)), newId);
+    transaction.change(change.catalog(), List.of());
+  }
+
+  /**
+   * The table without secondary indexes, in which a statement can read and write every stored
+   * value, the hidden key too. The statement's own checks find NULLs afterwards.
+   */
+  private TableDescriptor plain(TableDescriptor table) {
+    List<ColumnDescriptor> columns = new ArrayList<>();
+    for (ColumnDescriptor column : table.columns()) {
+      boolean copied = column.state().isPublic() && !computed.contains(column.id());
+      ColumnDescriptor shown =
+          copied ? column.withHidden(false).withFilling(Filling.DEFAULT).withDefault(null) : column;
+      if (copied && !replaced.containsKey(column.id())) {
+        shown = shown.withType(StoredCode.withoutDomain(column.type()));
+      }
+      columns.add(
+          table.primary().columnIds().contains(column.id()) ? shown : shown.withNullable(true));
+    }
+    return table.withIndexes(List.of()).withColumns(columns);
+  }
+
+  private void updateComputed(RunAs role) {
+    TableDescriptor table = table().withChecks(List.of()).withTriggers(TableTriggers.NONE);
+    if (computed.isEmpty()) {
+      return;
+    }
+    List<String> assignments = new ArrayList<>();
+    for (int id : computed) {
+      if (!table.column(id).hidden()) {
+        assignments.add(Names.quoted(table.column(id).name()) + " = DEFAULT");
+      }
+    }
+    if (assignments.isEmpty()) {
+      // No statement can name a hidden column, but every update of a row computes it.
+      String other = plainColumn(table);
+      assignments.add(other + " = " + other);
+    }
+    for (ColumnDescriptor column : table.visibleColumns()) {
+      if (!computed.contains(column.id())) {
+        table = table.withColumn(column.id(), RowRewrite::keepingValues);
+      }
+    }
+    CatalogSnapshot catalog = transaction.catalog();
+    var _ =
+        executor
+            .own()
+            .define(
+                role,
+                "UPDATE %s SET %s"
+                    .formatted(Names.qualified(table, catalog), String.join(", ", assignments)),
+                catalog.with(table));
+  }
+
+  private static String plainColumn(TableDescriptor table) {
+    return Names.quoted(
+        table.visibleColumns().stream()
+            .filter(column -> column.filling() == Filling.DEFAULT)
+            .findFirst()
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.FEATURE_NOT_SUPPORTED,
+                    "an index on an expression needs a table with a plain column"))
+            .name());
+  }
+}

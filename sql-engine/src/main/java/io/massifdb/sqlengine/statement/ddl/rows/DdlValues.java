@@ -1,0 +1,126 @@
+package io.massifdb.sqlengine.statement.ddl.rows;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.Names;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.state.authorization.RunAs;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.deparse.Deparser;
+import io.massifdb.systemcatalog.SystemTables;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What DDL asks of the planner, under the catalog and the search path of a session. */
+public record DdlValues(
+    SessionContext session,
+    SessionTransaction transaction,
+    StatementPlanner planner,
+    InternalExecutor ownStatements,
+    ClusterVersion version)
+    implements DdlContext.ValueReader {
+  @Override
+  public @Nullable String text(String sql, SqlType type) {
+
+    RunAs role = checker(type);
+    DomainType domain = type.domain();
+    if (role.equals(RunAs.CALLER) || domain == null || sql.equals(domain.defaultSql())) {
+      return text(role, sql, type);
+    }
+    // The expression is the caller's; only the domain's checks are its owner's.
+    String plain = text(sql, domain.base());
+    return text(role, plain == null ? "NULL" : Quoting.literal(plain), type);
+  }
+
+  private @Nullable String text(RunAs role, String sql, SqlType type) {
+    Object value =
+        ownStatements.value(
+            role, "SELECT CAST((" + sql + ") AS " + name(type) + ")", transaction.catalog());
+    return value == null ? null : TextFormat.format(value, type, EvaluationContext.NONE);
+  }
+
+  /// The checks of a type run as its owner, unless that would add to the caller's rights.
+  private RunAs checker(SqlType type) {
+    if (type.isArray() && type.domain() == null) {
+      return checker(type.declaredElement());
+    }
+    CatalogSnapshot catalog = transaction.catalog();
+    Rights caller = session.user().rights();
+    Relation defined =
+        StoredCode.mayHaveChecks(type) ? catalog.relation(type.catalogOid()).orElse(null) : null;
+    return defined != null
+            && !defined.owner().name(caller.catalog()).equals(caller.user())
+            && caller.owns(defined.owner())
+        ? RunAs.ownerOf(defined, catalog)
+        : RunAs.CALLER;
+  }
+
+  /** It means the type whatever the search path is. */
+  private String name(SqlType type) {
+    CatalogSnapshot catalog = transaction.catalog();
+    if (type.user() != null) {
+      return catalog
+          .relation(type.catalogOid())
+          .map(it -> StoredText.relation(it.id()))
+          .orElse(type.sqlName());
+    }
+    if (type.isArray()) {
+      return name(type.declaredElement()) + "[]";
+    }
+    Extension owner = Extension.of(type);
+    return owner == null ? type.sqlName() : SystemSchemas.PG_CATALOG + "." + type.sqlName();
+  }
+
+  @Override
+  public SqlType type(String sql, TableDescriptor table) {
+    // The table may be one that this very statement makes.
+    CatalogSnapshot catalog = transaction.catalog().with(table);
+    String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
+    return storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();
+  }
+
+  @Override
+  public Expression condition(String sql, SqlType type) {
+    return planner.condition(
+        sql, type, transaction.catalog(), session.databaseId(), session.searchPath().all());
+  }
+
+  @Override
+  public Deparser deparser(CatalogSnapshot catalog) {
+    return new Deparser(
+        BindContext.of(
+                catalog,
+                session.databaseId(),
+                session.searchPath().in(catalog),
+                SystemTables.standard())
+            .withAuthor(session.user().rights()),
+        ownStatements.evaluation());
+  }
+
+  @Override
+  public boolean isActive(FormatFeature feature) {
+    return version.confirmActive(feature);
+  }
+
+  /** A column of unknown type is stored as text. */
+  public static List<SqlType> storable(List<SqlType> types) {
+    return types.stream().map(type -> type.equals(SqlType.UNKNOWN) ? SqlType.TEXT : type).toList();
+  }
+}

@@ -1,0 +1,136 @@
+package io.massifdb.sqlengine.statement.explain;
+
+import io.massifdb.execution.profile.PlanProfile;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.planner.Planner;
+import io.massifdb.planner.explain.Explanation;
+import io.massifdb.planner.peek.Peeking;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.TriggerTimes;
+import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.state.StatementKinds;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** EXPLAIN: checks its options, plans, runs the plan when asked to, and writes it down. */
+public final class Explainer {
+  private final StatementPlanner planner;
+  private final Clock clock;
+  private final PlanExecutor executor;
+  private final Statement.Explain explain;
+  private final boolean json;
+  private final boolean costs;
+  private final boolean summary;
+
+  /**
+   * @throws SqlException for options and statements that cannot be
+   */
+  public Explainer(
+      StatementPlanner planner, Clock clock, PlanExecutor executor, Statement.Explain explain) {
+    this.planner = planner;
+    this.clock = clock;
+    this.executor = executor;
+    this.explain = explain;
+    if (!StatementKinds.isPlanned(explain.statement())) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "only queries and changes of rows can be explained");
+    }
+    explain.options().forEach(Explainer::check);
+    this.json = isJson(explain);
+    this.costs = isOn(explain.options().getOrDefault("costs", "true"));
+    this.summary =
+        isOn(explain.options().getOrDefault("summary", Boolean.toString(explain.analyze())));
+  }
+
+  private static void check(String name, String value) {
+    switch (name) {
+      case "format" -> {
+        switch (value.toLowerCase(Locale.ROOT)) {
+          case "text", "json" -> {}
+          case "xml", "yaml" ->
+              throw new SqlException(
+                  SqlState.FEATURE_NOT_SUPPORTED, "EXPLAIN format " + value + " is not supported");
+          default ->
+              throw new SqlException(
+                  SqlState.INVALID_PARAMETER_VALUE,
+                  "unrecognized value for EXPLAIN option \"format\": \"" + value + "\"");
+        }
+      }
+      case "verbose", "costs", "settings", "buffers", "wal", "timing", "summary" -> {}
+      default ->
+          throw new SqlException(
+              SqlState.SYNTAX_ERROR, "unrecognized EXPLAIN option \"" + name + "\"");
+    }
+  }
+
+  private static boolean isOn(String value) {
+    return switch (value.toLowerCase(Locale.ROOT)) {
+      case "false", "off", "0" -> false;
+      default -> true;
+    };
+  }
+
+  private static boolean isJson(Statement.Explain explain) {
+    return "json".equalsIgnoreCase(explain.options().getOrDefault("format", "text"));
+  }
+
+  /** The one column of the answer. */
+  public static Column column(Statement.Explain explain) {
+    return new Column("QUERY PLAN", 0, 0, isJson(explain) ? SqlType.JSON : SqlType.TEXT, (short) 0);
+  }
+
+  /** The rows of the answer. ANALYZE measures {@code atEnd} as a part of the statement. */
+  public List<String> explain(ParsedStatement inner, Arguments arguments, Runnable atEnd) {
+    long started = nanos();
+    PlannedStatement plan = executor.plans().forRun(inner, arguments.types(), arguments.values());
+    executor.requireRights(plan);
+    double planningMillis = (nanos() - started) / 1e6;
+    PlanProfile profile = new PlanProfile(this::nanos);
+    List<Map.Entry<String, Double>> times = new ArrayList<>();
+    if (summary) {
+      times.add(Map.entry("Planning Time", planningMillis));
+    }
+    TriggerTimes triggers = new TriggerTimes(this::nanos);
+    if (explain.analyze()) {
+      long begun = nanos();
+      arguments.requireFor(inner);
+      executor
+          .triggers()
+          .measuring(triggers, () -> executor.runProfiled(plan, arguments, profile, atEnd));
+      times.add(Map.entry("Execution Time", (nanos() - begun) / 1e6));
+    }
+    Explanation explanation =
+        Peeking.estimating(
+            executor.plans().visibleValues(arguments.values()),
+            () ->
+                Explanation.of(
+                    plan.plan(), Planner.estimator(planner.statistics()), profile::run, costs));
+    if (json) {
+      List<String> members = new ArrayList<>(triggers.json());
+      times.forEach(it -> members.add('"' + it.getKey() + "\": " + millis(it)));
+      return List.of(explanation.json(members));
+    }
+    List<String> lines = new ArrayList<>(explanation.text());
+    lines.addAll(triggers.lines());
+    times.forEach(it -> lines.add(it.getKey() + ": " + millis(it) + " ms"));
+    return lines;
+  }
+
+  private static String millis(Map.Entry<String, Double> time) {
+    return String.format(Locale.ROOT, "%.3f", time.getValue());
+  }
+
+  private long nanos() {
+    return clock.monotonicNanos();
+  }
+}

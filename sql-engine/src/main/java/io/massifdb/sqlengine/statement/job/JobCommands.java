@@ -1,0 +1,113 @@
+package io.massifdb.sqlengine.statement.job;
+
+import io.massifdb.cluster.job.ArchiveErrors;
+import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.archive.ArchiveException;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.List;
+
+/** Runs the statements that start, inspect and control jobs, once they are authorized. */
+public final class JobCommands {
+
+  private final SessionContext session;
+  private final CatalogStore catalog;
+  private final Jobs nodeJobs;
+  private final BackupStatements backups;
+  private final ClusterVersion version;
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
+
+  public JobCommands(
+      SessionContext session,
+      CatalogStore catalog,
+      Jobs nodeJobs,
+      BackupStatements backups,
+      ClusterVersion version,
+      ResultSink results,
+      SessionTransaction transaction,
+      PlanExecutor executor) {
+    this.session = session;
+    this.catalog = catalog;
+    this.nodeJobs = nodeJobs;
+    this.backups = backups;
+    this.version = version;
+    this.results = results;
+    this.transaction = transaction;
+    this.executor = executor;
+  }
+
+  public void run(
+      Statement.JobStatement statement,
+      ParsedStatement parsed,
+      Arguments bound,
+      boolean describeRows) {
+    bound.requireFor(parsed);
+    version.require(FormatFeature.BACKUPS, statement.command());
+    transaction.ensure();
+    // A job is no part of a transaction: it would neither see its writes nor end with it.
+    if (!statement.isShow() && (transaction.inBlock() || !transaction.isUntouched())) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION,
+          statement.command() + " cannot run inside a transaction block");
+    }
+    EvaluationContext evaluation = executor.evaluation(List.of());
+    JobArguments arguments = new JobArguments(bound, evaluation);
+    JobRows rows =
+        new JobRows(results, backups.columns(statement), bound.formats(), evaluation, describeRows);
+    try {
+      if (statement instanceof Statement.ControlJob control) {
+        control(control, arguments);
+      } else {
+        backups.run(statement, session, arguments, rows, this::await);
+      }
+    } catch (ArchiveException e) {
+      throw ArchiveErrors.toSql(e);
+    }
+    rows.complete(statement.isShow() ? "SHOW" : statement.command());
+  }
+
+  /**
+   * Returns the job when it has succeeded, and else throws its error. The session gives up its
+   * catalog first, so that it holds up no schema change. If it is cancelled, the job goes on.
+   */
+  public Job await(Job job) {
+    transaction.releaseCatalog();
+    Job ended = nodeJobs.await(job.id(), session.interruption()::check);
+    ended.requireSuccess();
+    return ended;
+  }
+
+  private void control(Statement.ControlJob control, JobArguments arguments) {
+    long id =
+        (Long)
+            TextParser.parse(arguments.text(control.job()), SqlType.INT8, EvaluationContext.NONE);
+    if (catalog.jobs().find(id).isPresent()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          control.command() + " is not supported for schema changes",
+          null,
+          "Cancel the statement, or drop the index.");
+    }
+    switch (control.action()) {
+      case PAUSE -> nodeJobs.pause(id);
+      case RESUME -> nodeJobs.resume(id);
+      case CANCEL -> nodeJobs.cancel(id);
+    }
+  }
+}

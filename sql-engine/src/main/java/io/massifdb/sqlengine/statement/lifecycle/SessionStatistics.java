@@ -1,0 +1,174 @@
+package io.massifdb.sqlengine.statement.lifecycle;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.sqlengine.state.activity.RunningStatement;
+import io.massifdb.sqlengine.state.monitor.ClusterBackends;
+import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.state.statistics.ColumnSummaries;
+import io.massifdb.sqlengine.state.statistics.StatisticsStore;
+import io.massifdb.sqlengine.statement.job.ShownJobs;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlengine.transaction.usage.UsageCodec;
+import io.massifdb.systemcatalog.state.Counts;
+import io.massifdb.systemcatalog.state.StatementCost;
+import io.massifdb.systemcatalog.state.StatisticsPort;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the statistics views show one session: the counts of all nodes, added up. A statement asks
+ * once, however often it reads them. Confined to the session's thread.
+ */
+public final class SessionStatistics implements StatisticsPort {
+  /** Thousands of statements with their plans take longer than the usual second. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private final CatalogStore catalog;
+  private final Jobs jobs;
+  private final StatisticsStore statistics;
+  private final ClusterBackends backends;
+  private final SessionContext session;
+  private final BiConsumer<String, @Nullable String> warnings;
+  private boolean asked;
+  private @Nullable Counts relations;
+  private @Nullable Counts databases;
+  private final Map<Detail, Statements> statements = new EnumMap<>(Detail.class);
+
+  /**
+   * @param warnings is told a view, and which nodes are missing from it; null when none is
+   */
+  public SessionStatistics(
+      CatalogStore catalog,
+      Jobs jobs,
+      StatisticsStore statistics,
+      ClusterBackends backends,
+      SessionContext session,
+      BiConsumer<String, @Nullable String> warnings) {
+    this.catalog = catalog;
+    this.jobs = jobs;
+    this.statistics = statistics;
+    this.backends = backends;
+    this.session = session;
+    this.warnings = warnings;
+  }
+
+  public void ends(RunningStatement statement) {
+    if (asked) {
+      forget();
+    }
+  }
+
+  private void forget() {
+    asked = false;
+    relations = null;
+    databases = null;
+    statements.clear();
+  }
+
+  @Override
+  public Counts relations(String view) {
+    if (relations == null) {
+      relations = counts(view, UsageCodec.RELATIONS);
+    }
+    return relations;
+  }
+
+  @Override
+  public Counts databases(String view) {
+    if (databases == null) {
+      databases = counts(view, UsageCodec.DATABASES);
+    }
+    return databases;
+  }
+
+  private Counts counts(String view, String topic) {
+    Counts counts = new Counts();
+    for (byte[] answer : ask(view, topic, List.of(session.databaseId()))) {
+      var _ = UsageCodec.addFigures(answer, counts);
+    }
+    return counts;
+  }
+
+  @Override
+  public Map<Long, Long> sessionsByNode() {
+    Map<Long, Long> sessions = new HashMap<>();
+    backends
+        .questions()
+        .ask(UsageCodec.SESSIONS, UsageCodec.numbers(List.of()))
+        .byNode()
+        .forEach((node, answer) ->
+            sessions.put((long) node.value(), UsageCodec.numbers(answer).getFirst()));
+    return sessions;
+  }
+
+  @Override
+  public Counts ofTransaction() {
+    return session.usage().ofBlock();
+  }
+
+  @Override
+  public Statements statements(String view, Detail detail) {
+    return statements.computeIfAbsent(detail, _ -> gather(view, detail));
+  }
+
+  private Statements gather(String view, Detail detail) {
+    List<Long> wanted =
+        List.of(
+            detail == Detail.NO_ENTRIES ? 0L : 1L, detail == Detail.ENTRIES_AND_PLANS ? 1L : 0L);
+    Map<StatementCost.Key, StatementCost> costs = new LinkedHashMap<>();
+    long evictions = 0;
+    long resetMicros = 0;
+    for (byte[] answer : ask(view, UsageCodec.STATEMENTS, wanted)) {
+      Statements ofNode = UsageCodec.statements(answer);
+      ofNode.entries().forEach(cost -> costs.merge(cost.key(), cost, StatementCost::plus));
+      evictions += ofNode.evictions();
+      resetMicros = Math.max(resetMicros, ofNode.resetMicros());
+    }
+    return new Statements(List.copyOf(costs.values()), evictions, resetMicros);
+  }
+
+  @Override
+  public void resetCounters(long oid) {
+    reset(UsageCodec.RESET_COUNTERS, List.of(session.databaseId(), oid));
+  }
+
+  @Override
+  public void resetStatements(StatementCost.Key which) {
+    reset(
+        UsageCodec.RESET_STATEMENTS, List.of(which.userId(), which.databaseId(), which.queryId()));
+  }
+
+  private void reset(String topic, List<Long> what) {
+    var _ = ask("the reset", topic, what);
+    forget();
+  }
+
+  private Collection<byte[]> ask(String view, String topic, List<Long> question) {
+    asked = true;
+    NodeQuestions.Answers answers =
+        backends.questions().ask(topic, UsageCodec.numbers(question), TIMEOUT);
+    session.interruption().check();
+    warnings.accept(view, answers.gaps());
+    return answers.byNode().values();
+  }
+
+  @Override
+  public List<ColumnSummary> columns(TableDescriptor table) {
+    return ColumnSummaries.of(table, statistics.table(table.id()));
+  }
+
+  @Override
+  public List<Job> jobs() {
+    return ShownJobs.all(catalog, jobs);
+  }
+}

@@ -1,0 +1,284 @@
+package io.massifdb.sqlengine.statement.lifecycle;
+
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.execution.retry.Attempts;
+import io.massifdb.sqlengine.execution.retry.RetryUndo;
+import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.sqlengine.state.activity.ShownActivity;
+import io.massifdb.sqlengine.state.settings.Interruption;
+import io.massifdb.sqlengine.state.settings.Timeouts;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.TransactionTokens;
+import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What surrounds every statement: timeouts, cancellation, retries, listeners, shown activity. */
+public final class StatementLifecycle {
+  private final SessionSequences sequences;
+  private final CatalogStore catalog;
+  private final Clock clock;
+  private final StatementWatch watch;
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final Interruption interruption;
+  private final Attempts attempts;
+  private final ShownActivity activity;
+  private final Timeouts timeouts;
+  private final TransactionTokens tokens;
+  private final RetryUndo round;
+
+  /** The text that is being planned ahead of its run. */
+  private @Nullable String preparing;
+
+  public StatementLifecycle(
+      SessionSequences sequences,
+      CatalogStore catalog,
+      Clock clock,
+      ResultSink results,
+      SessionTransaction transaction,
+      Interruption interruption,
+      Attempts attempts,
+      ShownActivity activity,
+      Timeouts timeouts,
+      TransactionTokens tokens,
+      RetryUndo round,
+      StatementWatch watch) {
+    this.watch = watch;
+    this.sequences = sequences;
+    this.catalog = catalog;
+    this.clock = clock;
+    this.results = results;
+    this.transaction = transaction;
+    this.interruption = interruption;
+    this.attempts = attempts;
+    this.activity = activity;
+    this.timeouts = timeouts;
+    this.tokens = tokens;
+    this.round = round;
+  }
+
+  /** Refuses a statement that a failed transaction does not allow. */
+  public void admit(Statement statement) {
+    round.aboutToRun(statement);
+    if (transaction.status() != SessionTransaction.Status.FAILED) {
+      return;
+    }
+    switch (statement) {
+      case Statement.Rollback _, Statement.Commit _, Statement.RollbackTo _ -> {}
+      default ->
+          throw new SqlException(
+              SqlState.IN_FAILED_SQL_TRANSACTION,
+              "current transaction is aborted, commands ignored until end of transaction block");
+    }
+  }
+
+  /** See {@link StatementListeners#textArrives}. */
+  public void textArrives(String text) {
+    watch.textArrives(text);
+  }
+
+  public void parsedNotices(ParsedStatement statement) {
+    statement.notices().forEach(text -> results.notice("NOTICE", "42622", text));
+  }
+
+  /** Says how often the next statement will be repeated at once, for those who want to know. */
+  public void repeats(IntSupplier count) {
+    sequences.statementRepeats(count);
+  }
+
+  /**
+   * Runs a statement, again and again while that can be hidden from the client.
+   *
+   * @param alone the implicit transaction consists of this statement: it is committed here
+   */
+  public void attempt(String sql, boolean alone, Attempts.Body body) {
+    attempt(sql, alone, false, body);
+  }
+
+  /**
+   * @param continues it gives more rows of a portal that has run before
+   */
+  public void attempt(String sql, boolean alone, boolean continues, Attempts.Body body) {
+    begin(sql, continues);
+    Clock.Timer timeout = startTimeout();
+    boolean failed = true;
+    try {
+      attempts.run(alone, body);
+      failed = false;
+      transaction.audit().statementSucceeded();
+      tokens.report();
+      if (transaction.inBlock()) {
+        var _ = transaction.beganMicros(clock.wallMillis() * 1000);
+      }
+    } catch (RuntimeException | Error e) {
+      watch.end(e);
+      throw e;
+    } finally {
+      watch.end(null);
+      timeout.cancel();
+      sequences.statementEnded(!failed);
+      interruption.end();
+      activity.rests(transaction.protocolStatus());
+      if (transaction.status() == SessionTransaction.Status.IDLE) {
+        timeouts.transactionEnded();
+      }
+    }
+  }
+
+  /** Runs work that is left of statements which have ended, as a statement runs. */
+  public void resume(String sql, Runnable work) {
+    begin(sql, true);
+    Clock.Timer timeout = startTimeout();
+    try {
+      work.run();
+      tokens.report();
+    } catch (RuntimeException e) {
+      throw fail(e);
+    } catch (Error e) {
+      watch.end(e);
+      throw e;
+    } finally {
+      watch.end(null);
+      timeout.cancel();
+      interruption.end();
+      activity.rests(transaction.protocolStatus());
+    }
+  }
+
+  /** Runs a command that has no timeout and is never run again, such as a change stream. */
+  public void runUntimed(String text, Runnable command) {
+    begin(text, false);
+    try {
+      command.run();
+      transaction.audit().statementSucceeded();
+    } catch (RuntimeException e) {
+      throw fail(e);
+    } catch (Error e) {
+      watch.end(e);
+      throw e;
+    } finally {
+      watch.end(null);
+      interruption.end();
+      activity.rests(transaction.protocolStatus());
+    }
+  }
+
+  /** Commits what is open outside of a block, as the remainder of the last statement. */
+  public void commitImplicit() {
+    if (transaction.status() != SessionTransaction.Status.IMPLICIT || watch.isRunning()) {
+      attempts.commitImplicit();
+      return;
+    }
+    activity.resumes();
+    watch.begin(watch.statement().sql(), true, clock.monotonicNanos());
+    try {
+      attempts.commitImplicit();
+    } catch (RuntimeException | Error e) {
+      watch.end(e);
+      throw e;
+    } finally {
+      activity.rests(transaction.protocolStatus());
+    }
+    watch.end(null);
+  }
+
+  /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
+  public <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
+    transaction.audit().statementBegins(sql);
+    transaction.statementBegins();
+    transaction.clearCancel();
+    interruption.begin(sql);
+    Clock.Timer timeout = startTimeout();
+    long started = clock.monotonicNanos();
+    preparing = sql;
+    try {
+      return step.get();
+    } catch (RuntimeException e) {
+      SqlException reason = interruption.reason();
+      SqlException error =
+          reason == null
+              ? StatementErrors.sql(e, catalog.latest(), EvaluationContext.NONE)
+              : reason;
+      if (!watch.isRunning()) {
+        watch.begin(sql, false, started);
+        watch.end(error);
+      }
+      throw error;
+    } finally {
+      preparing = null;
+      timeout.cancel();
+      interruption.end();
+    }
+  }
+
+  /** For a statement that goes on over several messages, until {@link #end}. */
+  public void begin(String sql) {
+    begin(sql, false);
+  }
+
+  private void begin(String sql, boolean remainder) {
+    transaction.audit().statementBegins(sql);
+    transaction.statementBegins();
+    transaction.clearCancel();
+    interruption.begin(sql);
+    activity.begins(sql);
+    long now = clock.monotonicNanos();
+    if (transaction.status() == SessionTransaction.Status.IDLE) {
+      timeouts.transactionBegins(now);
+    }
+    watch.begin(sql, remainder, now);
+  }
+
+  /**
+   * Does nothing when no statement runs.
+   *
+   * @param failure as the client is told; null for success
+   */
+  public void end(@Nullable Throwable failure) {
+    watch.end(failure);
+  }
+
+  /** Ends the running statement, and returns the error that the client is told. */
+  private RuntimeException fail(RuntimeException failure) {
+    try {
+      RuntimeException error = attempts.translated(failure);
+      watch.end(error);
+      return error;
+    } finally {
+      watch.end(failure); // a failure without a translation
+    }
+  }
+
+  /** Shows a statement as active while its preparation waits for a lock. */
+  public Work.Scope showWait() {
+    String sql = preparing;
+    if (sql == null || watch.isRunning()) {
+      return () -> {};
+    }
+    activity.begins(sql);
+    return () -> activity.rests(transaction.protocolStatus());
+  }
+
+  public boolean isRunning() {
+    return watch.isRunning();
+  }
+
+  public void hasShape(String text) {
+    watch.statement().hasShape(text);
+  }
+
+  /** Stops the running statement at its timeout, unless the caller cancels the timer. */
+  public Clock.Timer startTimeout() {
+    return interruption.stopAfter(timeouts.statement(clock.monotonicNanos()));
+  }
+}

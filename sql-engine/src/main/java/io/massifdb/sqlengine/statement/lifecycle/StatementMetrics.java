@@ -1,0 +1,80 @@
+package io.massifdb.sqlengine.statement.lifecycle;
+
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.WaitAccount;
+import io.massifdb.sqlengine.state.activity.RunningStatement;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+
+/** Counts the statements and transactions of a session in the node's metrics. */
+final class StatementMetrics {
+  private static final long NONE = -1;
+
+  private final Metrics metrics;
+  private final SessionTransaction transaction;
+
+  /** Of the last statement, while it is not counted because its implicit transaction is open. */
+  private long uncommittedNanos = NONE;
+
+  // How much of the session's account of waits is counted.
+  private long lockNanos;
+  private long consensusNanos;
+  private long oracleNanos;
+
+  StatementMetrics(Metrics metrics, SessionTransaction transaction) {
+    this.metrics = metrics;
+    this.transaction = transaction;
+    transaction.onEnd(metrics::transactionEnded);
+  }
+
+  void ends(RunningStatement statement) {
+    Throwable failure = statement.failure();
+    count(statement, failure != null);
+    if (failure != null) {
+      metrics.error(stateOf(failure).code());
+    }
+    metrics.planned(statement.planningNanos());
+    metrics.deadlocks(statement.deadlocks());
+    countWaits();
+  }
+
+  /** A statement that the client's Sync commits takes until then, and fails if the commit does. */
+  private void count(RunningStatement statement, boolean failed) {
+    if (uncommittedNanos != NONE && !statement.isRemainder()) {
+      metrics.statement(false, uncommittedNanos);
+      uncommittedNanos = NONE;
+    }
+    if (statement.isRemainder() && uncommittedNanos == NONE && !failed) {
+      return;
+    }
+    long nanos = statement.nanos() + Math.max(0, uncommittedNanos);
+    if (!failed && transaction.status() == SessionTransaction.Status.IMPLICIT) {
+      uncommittedNanos = nanos;
+    } else {
+      uncommittedNanos = NONE;
+      metrics.statement(failed, nanos);
+    }
+  }
+
+  /** As the connection tells it to the client. */
+  private static SqlState stateOf(Throwable failure) {
+    return switch (failure) {
+      case SqlException known -> known.state();
+      case StackOverflowError _ -> SqlState.STATEMENT_TOO_COMPLEX;
+      case OutOfMemoryError _ -> SqlState.OUT_OF_MEMORY;
+      default -> SqlState.INTERNAL_ERROR;
+    };
+  }
+
+  private void countWaits() {
+    WaitAccount waits = transaction.waits();
+    long lock = waits.lockNanos();
+    long consensus = waits.consensusNanos();
+    long oracle = waits.oracleNanos();
+    metrics.waited(lock - lockNanos, consensus - consensusNanos, oracle - oracleNanos);
+    lockNanos = lock;
+    consensusNanos = consensus;
+    oracleNanos = oracle;
+  }
+}

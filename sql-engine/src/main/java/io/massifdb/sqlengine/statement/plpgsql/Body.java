@@ -1,0 +1,93 @@
+package io.massifdb.sqlengine.statement.plpgsql;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.eval.CompiledExpression;
+import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlengine.execution.nested.NestedStatement;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.plpgsql.Program;
+import io.massifdb.sqlfrontend.plpgsql.Sql;
+import io.massifdb.sqlfrontend.plpgsql.Variable;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import java.util.Arrays;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A program and what its session has learnt by running it: plans, and the types of its variables.
+ */
+final class Body {
+  final Program program;
+  final Surroundings runtime;
+
+  /** As the context of an error names the routine. */
+  final String name;
+
+  /** The collation of the call's arguments, which variables without COLLATE take. */
+  @Nullable Collation collation;
+
+  private final @Nullable Prepared[] prepared;
+  private final @Nullable SqlType[] types;
+  private @Nullable CatalogSnapshot typesCatalog;
+
+  /** A piece of SQL, ready to run. */
+  static final class Prepared {
+    final NestedStatement statement;
+
+    /** The last plan, and its one value as an expression if it reads no table. */
+    @Nullable PlannedStatement plan;
+
+    @Nullable CompiledExpression simple;
+
+    Prepared(NestedStatement statement) {
+      this.statement = statement;
+    }
+  }
+
+  Body(Program program, String name, Surroundings runtime) {
+    this.program = program;
+    this.name = name;
+    this.runtime = runtime;
+    this.prepared = new Prepared[2 * program.sqlCount()];
+    this.types = new SqlType[program.variables().size()];
+  }
+
+  Prepared prepared(Sql sql) {
+    Prepared known = prepared[sql.id()];
+    return known != null ? known : keep(sql.id(), SqlParser.parseOne(sql.text()));
+  }
+
+  /** A second statement that is made of the piece. */
+  Prepared derived(Sql sql, UnaryOperator<ParsedStatement> change) {
+    int place = program.sqlCount() + sql.id();
+    Prepared known = prepared[place];
+    return known != null ? known : keep(place, change.apply(SqlParser.parseOne(sql.text())));
+  }
+
+  private Prepared keep(int place, ParsedStatement parsed) {
+    Prepared made = new Prepared(runtime.nested().prepare(parsed));
+    prepared[place] = made;
+    return made;
+  }
+
+  /** Of a variable whose type the catalog says; it follows the catalog's changes. */
+  SqlType type(Variable variable) {
+    CatalogSnapshot catalog = runtime.transaction().catalog();
+    if (!catalog.equals(typesCatalog)) {
+      Arrays.fill(types, null);
+      typesCatalog = catalog;
+    }
+    SqlType type = types[variable.slot()];
+    if (type == null) {
+      type = new DeclaredTypes(runtime).resolve(variable);
+      if (!(variable.type() instanceof Variable.Type.Collated)) {
+        type = Derivation.inherited(collation, type);
+      }
+      types[variable.slot()] = type;
+    }
+    return type;
+  }
+}

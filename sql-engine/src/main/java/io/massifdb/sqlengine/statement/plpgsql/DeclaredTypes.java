@@ -1,0 +1,110 @@
+package io.massifdb.sqlengine.statement.plpgsql;
+
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.type.UserType;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.bind.query.RelationLookup;
+import io.massifdb.sqlfrontend.plpgsql.Variable;
+import io.massifdb.systemcatalog.SystemTables;
+import java.util.List;
+
+/** Looks up the types of declarations. */
+record DeclaredTypes(Surroundings runtime) {
+  SqlType resolve(Variable variable) {
+    return resolve(variable, variable.type());
+  }
+
+  SqlType collated(SqlType type, String collation) {
+    Collation named = Collation.named(collation);
+    SqlType found = inCatalog(type.withCollation(named));
+    return BuiltInCollations.listedName(collation).isEmpty()
+        ? found
+        : Derivation.apply(named, found);
+  }
+
+  private SqlType resolve(Variable variable, Variable.Type said) {
+    SqlType type =
+        switch (said) {
+          case Variable.Type.Named(SqlType named) -> named(named);
+          case Variable.Type.OfRow(List<String> table) -> row(table);
+          case Variable.Type.OfColumn(List<String> table, String column) -> column(table, column);
+          case Variable.Type.Collated it -> collated(resolve(variable, it.type()), it.collation());
+          case Variable.Type.Given _, Variable.Type.OfVariable _ ->
+              throw new AssertionError("a call says the type of " + variable.name());
+        };
+    if (type.kind().isPolymorphic()
+        || type.kind() == TypeKind.VOID
+        || type.kind() == TypeKind.TRIGGER) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "variable \"" + variable.name() + "\" has pseudo-type " + type.displayName());
+    }
+    return type;
+  }
+
+  private SqlType named(SqlType type) {
+    try {
+      return inCatalog(type);
+    } catch (SqlException e) {
+      if (type.user() instanceof UserType.Name name
+          && !type.isArray()
+          && (name.parts().getLast().startsWith("pg_")
+              || SystemSchemas.isSystem(name.parts().getFirst()))) {
+        return row(name.parts());
+      }
+      throw e;
+    }
+  }
+
+  private SqlType inCatalog(SqlType type) {
+    SessionContext session = runtime.session();
+    return CatalogTypes.resolve(type, session.searchPath().order(), session.user().rights());
+  }
+
+  private SqlType row(List<String> name) {
+    SessionContext session = runtime.session();
+    SearchOrder order = session.searchPath().order();
+    boolean system =
+        RelationLookup.find(name, order, SystemTables.standard())
+            .filter(it -> it.system() != null)
+            .isPresent();
+    if (!system && order.type(name).isPresent()) {
+      return inCatalog(SqlType.named(name));
+    }
+    // A system table has no type of its own.
+    String quoted = String.join(".", Each.map(name, it -> '"' + it.replace("\"", "\"\"") + '"'));
+    return Statements.rowType(
+        runtime.executor().plans().of("TABLE " + quoted, List.of()).columns());
+  }
+
+  private SqlType column(List<String> table, String column) {
+    RowType row = row(table).row();
+    int index = row == null ? -1 : row.indexOf(column);
+    if (row == null || index < 0) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR,
+          "invalid type name \"" + String.join(".", table) + "." + column + "%TYPE\"");
+    }
+    SqlType type = row.fields().get(index).type();
+    return runtime
+        .transaction()
+        .catalog()
+        .table(row.isOfTable() ? row.oid() : 0)
+        .flatMap(it -> it.column(column))
+        .filter(it -> !it.codePointCollation().isEmpty())
+        .map(ColumnDescriptor::declaredType)
+        .orElse(type);
+  }
+}

@@ -1,0 +1,75 @@
+package io.massifdb.sqlengine.statement.plpgsql;
+
+import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.execution.trigger.TriggerCall;
+import io.massifdb.execution.trigger.TriggerSite;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.context.Variables;
+import io.massifdb.sqlfrontend.plpgsql.Headings;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** What a trigger function sees of its trigger. */
+final class TriggerVariables {
+  /** A trigger function has no parameters, so these have the first slots. */
+  static final List<String> NAMES = Headings.TRIGGER_VARIABLES;
+
+  private static final SqlType ARGUMENTS = SqlType.array(SqlType.TEXT);
+
+  private TriggerVariables() {}
+
+  /** {@code tableoid} of NEW and OLD is TG_RELID. */
+  static Variables.Found withSystemColumns(Variables.Found found, List<String> name) {
+    boolean tableOid =
+        found.parameter() <= NAMES.indexOf("old")
+            && found.parts() + 1 == name.size()
+            && name.getLast().equals("tableoid");
+    return tableOid ? new Variables.Found(NAMES.indexOf("tg_relid"), name.size()) : found;
+  }
+
+  static void define(TriggerCall call, Frame frame) {
+    frame.isTrigger = true;
+    TriggerSite site = call.site();
+    Trigger trigger = site.trigger();
+    List<String> arguments = trigger.action().arguments();
+    Datum table = new Datum(site.table().name(), SqlType.NAME);
+    List<Datum> values =
+        List.of(
+            new Datum(call.newRow(), site.rowType()),
+            new Datum(call.oldRow(), site.rowType()),
+            new Datum(trigger.name(), SqlType.NAME),
+            Datum.ofText(trigger.time().sql()),
+            Datum.ofText(trigger.forEachRow() ? "ROW" : "STATEMENT"),
+            Datum.ofText(site.event().name()),
+            new Datum(site.table().tableId(), SqlType.OID),
+            table,
+            table,
+            new Datum(site.table().schemaName(), SqlType.NAME),
+            new Datum((long) arguments.size(), SqlType.INT4),
+            new Datum(
+                arguments.isEmpty()
+                    ? null
+                    : new ArrayValue(
+                        SqlType.TEXT,
+                        new ArrayList<>(arguments),
+                        List.of(arguments.size()),
+                        List.of(0)),
+                ARGUMENTS));
+    for (int slot = 0; slot < values.size(); slot++) {
+      frame.define(slot, values.get(slot));
+    }
+    for (TriggerCall.TransitionTable rows : call.tables()) {
+      RowType row = Objects.requireNonNull(site.rowType().row());
+      frame.relations.put(
+          rows.name(),
+          new StoredRows(
+              rows.name(), Each.map(row.fields(), RowType.Field::name), rows.rows().types()));
+      frame.rows.put(rows.name(), rows.rows());
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.massifdb.sqlengine.statement.prepared;
+
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.sqlengine.execution.TransactionOpener;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlengine.execution.plan.SessionPlans;
+import io.massifdb.sqlengine.state.StatementKinds;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.statement.command.CallCommand;
+import io.massifdb.sqlengine.statement.explain.ExplainText;
+import io.massifdb.sqlengine.statement.job.JobArguments;
+import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Parses and plans a statement for later, and so finds the types of its parameters. */
+public final class StatementPreparer {
+  private final CatalogStore catalog;
+  private final long databaseId;
+  private final StatementLifecycle lifecycle;
+  private final TransactionOpener opener;
+  private final SessionPlans plans;
+
+  public StatementPreparer(
+      CatalogStore catalog,
+      long databaseId,
+      StatementLifecycle lifecycle,
+      TransactionOpener opener,
+      SessionPlans plans) {
+    this.catalog = catalog;
+    this.databaseId = databaseId;
+    this.lifecycle = lifecycle;
+    this.opener = opener;
+    this.plans = plans;
+  }
+
+  public PreparedStatement prepare(String sql, int[] oids) {
+    List<@Nullable SqlType> given = types(oids);
+    List<ParsedStatement> parsed = SqlParser.parse(sql);
+    if (parsed.isEmpty()) {
+      return new PreparedStatement(sql, null, given, List.of());
+    }
+    if (parsed.size() > 1) {
+      throw new SqlException(
+          SqlState.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
+    }
+    ParsedStatement statement = parsed.getFirst();
+    lifecycle.admit(statement.statement());
+    lifecycle.parsedNotices(statement);
+    return prepare(statement, given);
+  }
+
+  /** A query or DML in the present, without notices or any other effect; else null. */
+  public @Nullable PreparedStatement prepareAhead(FrontendMessage.Parse message) {
+    List<ParsedStatement> parsed = SqlParser.parse(message.sql());
+    return parsed.size() == 1
+            && parsed.getFirst().asOf() == null
+            && StatementKinds.isPlanned(parsed.getFirst().statement())
+        ? prepare(parsed.getFirst(), types(message.parameterOids()))
+        : null;
+  }
+
+  private List<@Nullable SqlType> types(int[] oids) {
+    List<@Nullable SqlType> given = new ArrayList<>();
+    for (int oid : oids) {
+      given.add(oid == 0 || oid == SqlType.UNKNOWN.oid() ? null : type(oid));
+    }
+    return given;
+  }
+
+  /** Null when there is none: then the statement says which type it is. */
+  private @Nullable SqlType type(int oid) {
+    SqlType type = SqlType.fromOid(oid, -1);
+    return type == null ? CatalogTypes.byOid(oid, catalog.latest(), databaseId) : type;
+  }
+
+  public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    if (parsed.statement() instanceof Statement.Call call) {
+      ParsedStatement query = CallCommand.query(call, parsed);
+      List<SqlType> types =
+          opener
+              .withoutBeginning(() -> {
+                opener.begin(query);
+                return plans.ofTree(query, given);
+              })
+              .parameterTypes();
+      return new PreparedStatement(parsed.sql(), parsed, given, types);
+    }
+    if (!StatementKinds.isPlanned(parsed.statement())) {
+      return new PreparedStatement(parsed.sql(), parsed, given, parametersOfCommand(parsed, given));
+    }
+    PlannedStatement plan =
+        opener.withoutBeginning(() -> {
+          opener.begin(parsed);
+          return plans.toPrepare(parsed, given);
+        });
+    return new PreparedStatement(
+        parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());
+  }
+
+  private List<SqlType> parametersOfCommand(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    if (parsed.statement() instanceof Statement.JobStatement) {
+      return JobArguments.parameterTypes(parsed, given);
+    }
+    String query =
+        switch (parsed.statement()) {
+          case Statement.Explain explain when StatementKinds.isPlanned(explain.statement()) ->
+              ExplainText.withoutExplain(parsed.sql());
+          case Statement.DeclareCursor cursor -> cursor.querySql();
+          case Statement.CreateTableAs create when !create.materializedView() -> create.querySql();
+          default -> null;
+        };
+    return query == null || parsed.parameterCount() == 0
+        ? List.of()
+        : prepare(SqlParser.parseOne(query), given).parameterTypes();
+  }
+}

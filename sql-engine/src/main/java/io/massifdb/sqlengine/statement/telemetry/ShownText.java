@@ -1,0 +1,44 @@
+package io.massifdb.sqlengine.statement.telemetry;
+
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.lexer.Redaction;
+import io.massifdb.sqlfrontend.lexer.SecretWords;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The text of a statement as it may leave the node: bounded, and without passwords. */
+final class ShownText {
+  static final int CHARS_MAX = 8192;
+  static final String WITHHELD = "(withheld: it may hold a password)";
+
+  private static final Pattern SECRET =
+      Pattern.compile("passw|pwd|secret|crypt|passphrase|s3://", Pattern.CASE_INSENSITIVE);
+
+  /**
+   * Success, and the classes of errors that only a well-formed statement meets. In a malformed one
+   * a password may stand anywhere, also without its quotes.
+   */
+  private static final Set<String> WELL_FORMED = Set.of("00", "23", "40", "55", "57");
+
+  private ShownText() {}
+
+  static String of(String sql, SqlStateCode outcome) {
+    String head = sql.substring(0, Math.min(sql.length(), CHARS_MAX));
+    String cut = head.length() < sql.length() ? "..." : "";
+    // A misspelled PASSWORD is not found, so a text that is no SQL is never shown.
+    if (outcome.isSyntaxError()) {
+      return WITHHELD;
+    }
+    if (!SECRET.matcher(head).find() && !SecretWords.occurIn(sql)) {
+      return head + cut;
+    }
+    if (!WELL_FORMED.contains(outcome.code().substring(0, 2))) {
+      return WITHHELD;
+    }
+    // The lexer would give up on a statement that was cancelled.
+    try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+      return Redaction.redact(head).map(text -> text + cut).orElse(WITHHELD);
+    }
+  }
+}

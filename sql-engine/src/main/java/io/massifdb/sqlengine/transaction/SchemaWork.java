@@ -1,0 +1,37 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.ddl.SchemaChange;
+import java.util.List;
+
+/** What a committed definition still asks for: it runs before the statement is acknowledged. */
+public sealed interface SchemaWork {
+  /**
+   * Bring a new index from DELETE_ONLY to PUBLIC.
+   *
+   * @param unlocks whether the statement's strong lock goes before the build
+   */
+  record FillIndex(SchemaChange.NewIndex index, String statement, boolean unlocks)
+      implements SchemaWork {}
+
+  /** Complete a pending detach, once no transaction relies on the former tree. */
+  record FinalizeDetach(long tableId) implements SchemaWork {}
+
+  /** Take a dropped index from WRITE_ONLY to nothing. */
+  record RetireIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}
+
+  /** Remove the statistics of the tables that TRUNCATE has emptied. */
+  record RemoveStatistics(List<Long> tableIds) implements SchemaWork {}
+
+  /** Store the position of a restarted sequence, which only its transaction has used so far. */
+  final class Restart implements SchemaWork {
+    public final SequenceDescriptor sequence;
+    public SequencePosition position;
+
+    public Restart(SchemaChange.Restart restart) {
+      this.sequence = restart.sequence();
+      this.position = new SequencePosition(restart.value(), false);
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.massifdb.sqlengine.transaction.context;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.user.SessionUser;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * In which schemas a session looks up names that come without one: those of {@code search_path}
+ * that exist and that the user may use, with its temporary schema in front unless the setting
+ * places it. Computed anew when the catalog, the setting or the user has changed. Confined to the
+ * session's thread.
+ */
+public final class SearchPath {
+  private final SessionTransaction transaction;
+  private final long databaseId;
+  private final SessionSettings settings;
+  private final SessionUser user;
+  private @Nullable Found found;
+  private String temporarySchema = "";
+
+  private record Found(
+      CatalogSnapshot catalog, String setting, String user, List<String> named, List<String> all) {
+    @SuppressWarnings("ReferenceEquality") // the same snapshot, not an equal one
+    boolean isOf(CatalogSnapshot now, String wanted, String by) {
+      return catalog == now && setting.equals(wanted) && user.equals(by);
+    }
+  }
+
+  public SearchPath(
+      SessionTransaction transaction, long databaseId, SessionSettings settings, SessionUser user) {
+    this.transaction = transaction;
+    this.databaseId = databaseId;
+    this.settings = settings;
+    this.user = user;
+  }
+
+  /** The schemas that the setting names: {@code current_schemas(false)}. */
+  public List<String> named() {
+    return found().named();
+  }
+
+  /** Where names are looked up: the path of a {@link SearchOrder}. */
+  public List<String> all() {
+    return found().all();
+  }
+
+  private Found found() {
+    CatalogSnapshot catalog = transaction.catalog();
+    String setting = settings.get("search_path");
+    String current = user.current();
+    Found known = found;
+    if (known == null || !known.isOf(catalog, setting, current)) {
+      List<String> named = existing(parse(setting), catalog);
+      known = new Found(catalog, setting, current, named, withTemporary(named, catalog));
+      found = known;
+    }
+    return known;
+  }
+
+  private List<String> existing(List<String> names, CatalogSnapshot catalog) {
+    List<String> existing = new ArrayList<>();
+    for (String name : names) {
+      if (CatalogNames.meansTemporary(name) && !hasTemporarySchema(catalog)) {
+        continue;
+      }
+      String schema =
+          CatalogNames.meansTemporary(name)
+              ? temporarySchema
+              : name.equals("$user") ? user.current() : name;
+      boolean exists =
+          SystemSchemas.isSystem(schema)
+              || catalog.schema(databaseId, schema).filter(user.rights()::mayUse).isPresent();
+      boolean foreign = CatalogNames.isTemporary(schema) && !schema.equals(temporarySchema);
+      if (exists && !foreign && !existing.contains(schema)) {
+        existing.add(schema);
+      }
+    }
+    return List.copyOf(existing);
+  }
+
+  private List<String> withTemporary(List<String> named, CatalogSnapshot catalog) {
+    if (!hasTemporarySchema(catalog)) {
+      return named;
+    }
+    List<String> all = new ArrayList<>(named);
+    if (!named.contains(temporarySchema)) {
+      all.addFirst(temporarySchema);
+    } else if (named.getFirst().equals(temporarySchema)
+        && !named.contains(SystemSchemas.PG_CATALOG)) {
+      // Only a temporary schema that the setting does not name precedes an implicit pg_catalog.
+      all.addFirst(SystemSchemas.PG_CATALOG);
+    }
+    return List.copyOf(all);
+  }
+
+  private boolean hasTemporarySchema(CatalogSnapshot catalog) {
+    return !temporarySchema.isEmpty() && catalog.schema(databaseId, temporarySchema).isPresent();
+  }
+
+  /** As {@link #all}, under a catalog in which DDL may just have made the temporary schema. */
+  public List<String> in(CatalogSnapshot catalog) {
+    return withTemporary(existing(parse(settings.get("search_path")), catalog), catalog);
+  }
+
+  public SearchOrder order() {
+    return new SearchOrder(transaction.catalog(), databaseId, all());
+  }
+
+  /** As {@link #all}, followed by {@code pg_temp} itself if the setting sends new objects there. */
+  public List<String> forDefinitions() {
+    List<String> names = parse(settings.get("search_path"));
+    int place = names.indexOf(CatalogNames.TEMPORARY);
+    return place >= 0 && existing(names.subList(0, place), transaction.catalog()).isEmpty()
+        ? Stream.concat(all().stream(), Stream.of(CatalogNames.TEMPORARY)).toList()
+        : all();
+  }
+
+  /** The name of the schema of this session's temporary tables; empty when it never made one. */
+  public String temporarySchema() {
+    return temporarySchema;
+  }
+
+  public String makeTemporarySchema(LongSupplier newId) {
+    if (temporarySchema.isEmpty()) {
+      temporarySchema = CatalogNames.temporarySchema(newId.getAsLong());
+    }
+    return temporarySchema;
+  }
+
+  /**
+   * The table or view that a name means.
+   *
+   * @throws SqlException 42P01 when there is none, 42809 when it is something else
+   */
+  public TableDescriptor table(SqlIdentifier name) {
+    order().requireUsage(name.names, user.rights());
+    Relation relation =
+        order()
+            .relation(name.names)
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.UNDEFINED_TABLE,
+                    "relation \"" + String.join(".", name.names) + "\" does not exist"));
+    if (relation instanceof TableDescriptor table) {
+      return table;
+    }
+    throw new SqlException(
+        SqlState.WRONG_OBJECT_TYPE, "\"" + relation.name() + "\" is not a table");
+  }
+
+  /** The names of the setting's text: with commas between, in double quotes where they need it. */
+  public static List<String> parse(String text) {
+    List<String> names = new ArrayList<>();
+    StringBuilder name = new StringBuilder();
+    boolean quoted = false;
+    boolean wasQuoted = false;
+    for (int i = 0; i <= text.length(); i++) {
+      char c = i < text.length() ? text.charAt(i) : ',';
+      if (c == '"' && i < text.length()) {
+        if (quoted && i + 1 < text.length() && text.charAt(i + 1) == '"') {
+          name.append('"');
+          i++;
+        } else {
+          quoted = !quoted;
+          wasQuoted = true;
+        }
+      } else if (c == ',' && (!quoted || i == text.length())) {
+        String found =
+            wasQuoted ? name.toString() : name.toString().strip().toLowerCase(Locale.ROOT);
+        if (!found.isEmpty()) {
+          names.add(found);
+        }
+        name.setLength(0);
+        wasQuoted = false;
+      } else if (quoted || !Character.isWhitespace(c)) {
+        name.append(c);
+      }
+    }
+    return names;
+  }
+}

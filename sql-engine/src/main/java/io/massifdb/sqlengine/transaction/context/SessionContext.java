@@ -1,0 +1,24 @@
+package io.massifdb.sqlengine.transaction.context;
+
+import io.massifdb.sqlengine.state.activity.RunningStatement;
+import io.massifdb.sqlengine.state.activity.StatementProgress;
+import io.massifdb.sqlengine.state.settings.Interruption;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.transaction.usage.SessionUsage;
+import io.massifdb.sqlengine.transaction.user.SessionUser;
+
+/**
+ * Who runs a session's statements, in which database and under which settings.
+ *
+ * @param interruption tells a running statement that it must stop
+ * @param progress where the running statement reports how far it has come
+ */
+public record SessionContext(
+    long databaseId,
+    SessionUser user,
+    SessionSettings settings,
+    SearchPath searchPath,
+    Interruption interruption,
+    StatementProgress progress,
+    RunningStatement statement,
+    SessionUsage usage) {}

@@ -1,0 +1,336 @@
+package io.massifdb.sqlengine.transaction.largeobject;
+
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.ddl.store.LargeObjectEntry;
+import io.massifdb.ddl.store.LargeObjectKeys;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.LargeObjects;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.user.SessionUser;
+import io.massifdb.systemcatalog.state.SystemState;
+import io.massifdb.txnlayer.Transaction;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Large objects in the key space, written with the session's transaction: an entry with the length
+ * of each, and its content in pages. A page that was never written, and what a page lacks, is zero.
+ */
+public final class SessionLargeObjects implements LargeObjects {
+  static final int PAGE_BYTES = 16 << 10;
+  private static final long LENGTH_MAX = 4L << 40;
+
+  private final SessionTransaction current;
+  private final SessionUser user;
+  private final long databaseId;
+  private final CatalogStore catalog;
+  private final History history;
+  private final ClusterSettings settings;
+  private final Map<Long, Descriptor> descriptors = new TreeMap<>();
+
+  /** The transaction whose descriptors they are. */
+  private @Nullable Transaction openedBy;
+
+  private static final class Descriptor {
+    final long oid;
+    final boolean writable;
+    long position;
+
+    Descriptor(long oid, boolean writable) {
+      this.oid = oid;
+      this.writable = writable;
+    }
+  }
+
+  public SessionLargeObjects(
+      SessionTransaction current,
+      SessionUser user,
+      long databaseId,
+      CatalogStore catalog,
+      History history,
+      ClusterSettings settings) {
+    this.current = current;
+    this.user = user;
+    this.databaseId = databaseId;
+    this.catalog = catalog;
+    this.history = history;
+    this.settings = settings;
+  }
+
+  @Override
+  public long create(long oid) {
+    user.requireRole(current.catalog());
+    long chosen = oid == 0 ? catalog.newId() : oid;
+    // A user or a restore may have taken numbers that this node still has in stock.
+    while (oid == 0 && entry(chosen) != null) {
+      chosen = catalog.newId();
+    }
+    if (oid != 0 && entry(chosen) != null) {
+      throw new SqlException(
+          SqlState.UNIQUE_VIOLATION,
+          "duplicate key value violates unique constraint"
+              + " \"pg_largeobject_metadata_oid_index\"",
+          "Key (oid)=(" + chosen + ") already exists.",
+          null);
+    }
+    setLength(chosen, 0);
+    return chosen;
+  }
+
+  @Override
+  public void remove(long oid) {
+    new StoredLargeObjects(current.open(), databaseId).remove(oid, existing(oid));
+    descriptors.values().removeIf(descriptor -> descriptor.oid == oid);
+  }
+
+  @Override
+  @SuppressWarnings("ReferenceEquality") // the very transaction
+  public long open(long oid, long flags) {
+    if ((flags & (READ | WRITE)) == 0) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "invalid flags for opening a large object: " + flags);
+    }
+    var _ = existing(oid);
+    Transaction open = current.open();
+    if (openedBy != open) {
+      openedBy = open;
+      descriptors.clear();
+    }
+    long number = 0;
+    while (descriptors.containsKey(number)) {
+      number++;
+    }
+    descriptors.put(number, new Descriptor(oid, (flags & WRITE) != 0));
+    return number;
+  }
+
+  @Override
+  public void close(long descriptor) {
+    var _ = find(descriptor);
+    descriptors.remove(descriptor);
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private Descriptor find(long number) {
+    Descriptor found = openedBy == current.open() ? descriptors.get(number) : null;
+    if (found == null) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "invalid large-object descriptor: " + number);
+    }
+    return found;
+  }
+
+  private Descriptor findWritable(long number) {
+    Descriptor found = find(number);
+    if (!found.writable) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "large object descriptor " + number + " was not opened for writing");
+    }
+    return found;
+  }
+
+  @Override
+  public byte[] read(long descriptor, long length) {
+    Descriptor from = find(descriptor);
+    long rest = Math.max(existing(from.oid) - from.position, 0);
+    byte[] content = new byte[(int) Math.min(Math.min(length, rest), Integer.MAX_VALUE - 16)];
+    List<Long> pages = pages(from.position, content.length);
+    List<byte @Nullable []> stored = stored(from.oid, pages);
+    for (int i = 0; i < pages.size(); i++) {
+      byte[] page = stored.get(i);
+      long start = pages.get(i) * PAGE_BYTES - from.position;
+      if (page != null) {
+        int skipped = (int) Math.max(-start, 0);
+        int to = (int) Math.max(start, 0);
+        int count = Math.min(page.length - skipped, content.length - to);
+        if (count > 0) {
+          System.arraycopy(page, skipped, content, to, count);
+        }
+      }
+    }
+    from.position += content.length;
+    return content;
+  }
+
+  @Override
+  public void write(long descriptor, byte[] content) {
+    Descriptor to = findWritable(descriptor);
+    long length = existing(to.oid);
+    long end = to.position + content.length;
+    requireLength(end);
+    List<Long> pages = pages(to.position, content.length);
+    // Only the first and the last page can keep something of what they had.
+    List<Long> kept = pages.size() <= 2 ? pages : List.of(pages.getFirst(), pages.getLast());
+    List<byte @Nullable []> old = stored(to.oid, kept);
+    for (long page : pages) {
+      int at = kept.indexOf(page);
+      byte[] before = at < 0 ? null : old.get(at);
+      long start = page * PAGE_BYTES;
+      int from = (int) Math.max(to.position - start, 0);
+      int until = (int) Math.min(end - start, PAGE_BYTES);
+      int size = Math.max(until, before == null ? 0 : before.length);
+      byte[] changed = before == null ? new byte[size] : Arrays.copyOf(before, size);
+      System.arraycopy(content, (int) (start + from - to.position), changed, from, until - from);
+      put(LargeObjectKeys.page(databaseId, to.oid, page), changed);
+    }
+    if (end > length) {
+      setLength(to.oid, end);
+    }
+    to.position = end;
+  }
+
+  @Override
+  public long seek(long descriptor, long offset, long whence) {
+    Descriptor moved = find(descriptor);
+    long base =
+        switch ((int) whence) {
+          case FROM_START -> 0;
+          case FROM_POSITION -> moved.position;
+          case FROM_END -> existing(moved.oid);
+          default ->
+              throw new SqlException(
+                  SqlState.INVALID_PARAMETER_VALUE, "invalid whence setting: " + whence);
+        };
+    long target = base + offset;
+    if (target < 0 || target > LENGTH_MAX) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "invalid large object seek target: " + target);
+    }
+    moved.position = target;
+    return target;
+  }
+
+  @Override
+  public void truncate(long descriptor, long length) {
+    Descriptor cut = findWritable(descriptor);
+    long present = existing(cut.oid);
+    requireLength(length);
+    Transaction open = current.open();
+    long last = length / PAGE_BYTES;
+    for (long page = last; page * PAGE_BYTES < present; page++) {
+      Key key = LargeObjectKeys.page(databaseId, cut.oid, page);
+      byte[] old = page == last ? stored(cut.oid, List.of(page)).getFirst() : null;
+      int kept = (int) (length - last * PAGE_BYTES);
+      if (old != null && kept > 0) {
+        put(key, Arrays.copyOf(old, Math.min(kept, old.length)));
+      } else {
+        open.delete(key, open.readTimestamp());
+      }
+    }
+    setLength(cut.oid, length);
+  }
+
+  private static void requireLength(long length) {
+    if (length < 0 || length > LENGTH_MAX) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "invalid large object length: " + length);
+    }
+  }
+
+  public void changeOwner(long oid, String owner) {
+
+    Authorizer.checkNewOwner(user.rights(), owner);
+    long length = existing(oid);
+    put(LargeObjectKeys.entry(databaseId, oid), owned(length, owner).encode());
+  }
+
+  private LargeObjectEntry owned(long length, String owner) {
+    return LargeObjectEntry.of(
+        length, owner, current.catalog(), settings.isActive(FormatFeature.OWNERS_BY_ID));
+  }
+
+  /** All of the database, in the order of their numbers. */
+  public List<SystemState.LargeObject> all() {
+    List<SystemState.LargeObject> found = new ArrayList<>();
+    new StoredLargeObjects(current.open(), databaseId)
+        .forEach((oid, entry) ->
+            found.add(new SystemState.LargeObject(oid, entry.owner(current.catalog()))));
+    return found;
+  }
+
+  // ---- storage
+
+  private static List<Long> pages(long position, int length) {
+    List<Long> pages = new ArrayList<>();
+    for (long page = position / PAGE_BYTES; page * PAGE_BYTES < position + length; page++) {
+      pages.add(page);
+    }
+    return pages;
+  }
+
+  /** As they are now, with what this very statement wrote. */
+  private List<byte @Nullable []> stored(long oid, List<Long> pages) {
+    return pages.isEmpty()
+        ? List.of()
+        : values(pages.stream().map(page -> LargeObjectKeys.page(databaseId, oid, page)).toList());
+  }
+
+  private List<byte @Nullable []> values(List<Key> keys) {
+    Transaction open = current.open();
+    return open.isReadOnly()
+        ? open.get(keys)
+        : open.check(keys, LockStrength.NONE, WaitPolicy.WAIT);
+  }
+
+  private long existing(long oid) {
+    LargeObjectEntry entry = entry(oid);
+    if (entry == null) {
+      throw new SqlException(SqlState.UNDEFINED_OBJECT, "large object " + oid + " does not exist");
+    }
+    Rights rights = user.rights();
+    if (!current.readsPast()) {
+      Authorizer.checkLargeObject(rights, oid, entry.owner(rights.catalog()));
+    } else if (!rights.isUnrestricted()) {
+      requireOwnerThenAndNow(oid, entry, rights);
+    }
+    return entry.length();
+  }
+
+  /// Today's owner alone is not enough, because any role can take the oid of a removed object.
+  private void requireOwnerThenAndNow(long oid, LargeObjectEntry then, Rights rights) {
+    LargeObjectEntry byId =
+        LargeObjectEntry.of(0, then.owner(current.catalog()), current.catalog(), true);
+    Authorizer.checkLargeObject(rights, oid, byId.owner(rights.catalog()));
+    history
+        .lastWrite(LargeObjectKeys.entry(databaseId, oid), current.open().readTimestamp())
+        .map(change -> LargeObjectEntry.decode(Objects.requireNonNull(change.value())))
+        .ifPresent(last -> Authorizer.checkLargeObject(rights, oid, last.owner(rights.catalog())));
+  }
+
+  private @Nullable LargeObjectEntry entry(long oid) {
+    byte[] value = values(List.of(LargeObjectKeys.entry(databaseId, oid))).getFirst();
+    return value == null ? null : LargeObjectEntry.decode(value);
+  }
+
+  private void setLength(long oid, long length) {
+    LargeObjectEntry present = entry(oid);
+    LargeObjectEntry entry =
+        present == null ? owned(length, user.current()) : present.withLength(length);
+    put(LargeObjectKeys.entry(databaseId, oid), entry.encode());
+  }
+
+  private void put(Key key, byte[] value) {
+    Transaction open = current.open();
+    if (open.isReadOnly()) {
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          "cannot write large objects in a read-only transaction");
+    }
+    open.put(key, value, open.readTimestamp());
+  }
+}

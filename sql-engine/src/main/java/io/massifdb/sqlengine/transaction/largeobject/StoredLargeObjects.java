@@ -1,0 +1,42 @@
+package io.massifdb.sqlengine.transaction.largeobject;
+
+import io.massifdb.ddl.store.LargeObjectEntry;
+import io.massifdb.ddl.store.LargeObjectKeys;
+import io.massifdb.kvapi.KeyValue;
+import io.massifdb.txnlayer.ScanChunk;
+import io.massifdb.txnlayer.ScanCursor;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+
+/// The large objects of one database as a transaction sees them, without checks of rights.
+public record StoredLargeObjects(Transaction transaction, long databaseId) {
+  /// Gives the entries in the order of their oids.
+  public void forEach(BiConsumer<Long, LargeObjectEntry> action) {
+    try (ScanCursor cursor = transaction.scan(ScanSpec.all(LargeObjectKeys.entries(databaseId)))) {
+      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
+        if (chunk instanceof ScanChunk.Pairs(List<KeyValue> pairs)) {
+          for (KeyValue pair : pairs) {
+            action.accept(
+                LargeObjectKeys.oid(pair.key()),
+                LargeObjectEntry.decode(Objects.requireNonNull(pair.value())));
+          }
+        }
+      }
+    }
+  }
+
+  public void put(long oid, LargeObjectEntry entry) {
+    transaction.put(
+        LargeObjectKeys.entry(databaseId, oid), entry.encode(), transaction.readTimestamp());
+  }
+
+  public void remove(long oid, long length) {
+    for (long page = 0; page * SessionLargeObjects.PAGE_BYTES < length; page++) {
+      transaction.delete(LargeObjectKeys.page(databaseId, oid, page), transaction.readTimestamp());
+    }
+    transaction.delete(LargeObjectKeys.entry(databaseId, oid), transaction.readTimestamp());
+  }
+}

@@ -1,0 +1,215 @@
+package io.massifdb.sqlengine.transaction.notification;
+
+import io.massifdb.expression.call.Notifications;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.state.StatementErrors;
+import io.massifdb.sqlengine.state.notification.Inbox;
+import io.massifdb.sqlengine.state.notification.Notification;
+import io.massifdb.sqlengine.state.notification.NotificationHub;
+import io.massifdb.sqlengine.state.notification.NotificationRequests.Request;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a session listens on, and what has come for it and waits until the client may be told.
+ * {@link #receive} is called by the hub, everything else by the session's thread.
+ */
+public final class SessionNotifications implements Notifications, NotificationHub.Listener {
+  private static final Logger LOG = LoggerFactory.getLogger(SessionNotifications.class);
+
+  private final NotificationHub hub;
+  private final TransactionCoordinator coordinator;
+  private final SessionTransaction transaction;
+  private final long databaseId;
+  private final int processId;
+  private final Set<String> channels = new LinkedHashSet<>();
+  private volatile Inbox arrived = new Inbox();
+
+  /** The channels, and those that a committing transaction is about to add. */
+  private final Set<String> wanted = ConcurrentHashMap.newKeySet();
+
+  private volatile Runnable onArrival = () -> {};
+
+  public SessionNotifications(
+      TransactionCoordinator transactions,
+      NotificationHub hub,
+      SessionTransaction transaction,
+      long databaseId,
+      int processId) {
+    this.hub = hub;
+    this.coordinator = transactions;
+    this.transaction = transaction;
+    this.databaseId = databaseId;
+    this.processId = processId;
+  }
+
+  /** {@code action} runs on a foreign thread and must not block. */
+  public void onArrival(Runnable action) {
+    onArrival = action;
+  }
+
+  // ---- of the open transaction
+
+  public void request(Request request) {
+    transaction.ensure();
+    transaction.notifications().add(request);
+  }
+
+  @Override
+  public void send(String channel, String payload) {
+    request(new Request.Notify(channel, payload));
+  }
+
+  @Override
+  public List<String> listening() {
+    return List.copyOf(channels);
+  }
+
+  /**
+   * Whatever may fail: the session gets its place among the listeners, and what the transaction
+   * sends becomes part of it, unless it may not write.
+   */
+  public void beforeCommit(List<Request> requests) {
+    if (requests.isEmpty()) {
+      return;
+    }
+    for (Request request : requests) {
+      if (request instanceof Request.Listen(String channel)) {
+        wanted.add(channel);
+      }
+    }
+    if (channels.isEmpty() && requests.stream().anyMatch(Request.Listen.class::isInstance)) {
+      hub.add(this);
+    }
+    List<Notification> sent = sent(requests);
+    if (!sent.isEmpty() && !transaction.isReadOnly()) {
+      hub.send(transaction.open(), databaseId, sent);
+    }
+  }
+
+  /** {@code readOnly}: the transaction could not carry what it sends. */
+  public void afterCommit(List<Request> requests, boolean readOnly) {
+    if (requests.isEmpty()) {
+      return;
+    }
+    requests.forEach(this::apply);
+    wanted.retainAll(channels);
+    if (channels.isEmpty()) {
+      leave();
+    }
+    List<Notification> sent = sent(requests);
+    if (sent.isEmpty()) {
+      return;
+    }
+    if (readOnly) {
+      sendAlone(sent);
+    }
+    hub.sent();
+    if (!channels.isEmpty()) {
+      hearItself();
+    }
+  }
+
+  /** As in PostgreSQL, before the next statement. The commit stands, whatever becomes of this. */
+  private void hearItself() {
+    try {
+      hub.catchUp();
+    } catch (RuntimeException e) {
+      LOG.debug("notifications come later", e);
+    }
+  }
+
+  private List<Notification> sent(List<Request> requests) {
+    List<Notification> sent = new ArrayList<>();
+    for (Request request : requests) {
+      if (request instanceof Request.Notify(String channel, String payload)) {
+        sent.add(new Notification(processId, channel, payload));
+      }
+    }
+    return sent;
+  }
+
+  private void sendAlone(List<Notification> sent) {
+    while (true) {
+      Transaction own = coordinator.begin(IsolationLevel.READ_COMMITTED, false);
+      try {
+        hub.send(own, databaseId, sent);
+        own.commit();
+        return;
+      } catch (RuntimeException e) {
+        own.rollback();
+        if (!StatementErrors.isRetryable(e)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  // ---- of the session
+
+  private void apply(Request request) {
+    switch (request) {
+      case Request.Listen(String channel) -> channels.add(channel);
+      case Request.Unlisten(String channel) when channel == null -> channels.clear();
+      case Request.Unlisten(String channel) -> channels.remove(channel);
+      case Request.Notify _ -> {}
+    }
+  }
+
+  public void unlistenAll() {
+    channels.clear();
+    leave();
+  }
+
+  private void leave() {
+    hub.remove(this);
+    wanted.clear();
+    arrived = new Inbox();
+  }
+
+  @Override
+  public long databaseId() {
+    return databaseId;
+  }
+
+  @Override
+  public void receive(List<Notification> notifications) {
+    notifications.stream().filter(it -> wanted.contains(it.channel())).forEach(arrived::add);
+    onArrival.run();
+  }
+
+  /** Tells the client what has come on its channels. */
+  public void deliver(ResultSink results) {
+    long dropped = arrived.takeDropped();
+    if (dropped > 0) {
+      results.notice(
+          "WARNING",
+          "54000",
+          dropped + " notifications were dropped because this session did not take them in time");
+    }
+    for (Notification next = arrived.poll(); next != null; next = arrived.poll()) {
+      if (channels.contains(next.channel())) {
+        results.notification(next.processId(), next.channel(), next.payload());
+      }
+    }
+  }
+
+  @Override
+  public double usage() {
+    return arrived.usage();
+  }
+
+  @Override
+  public double queueUsage() {
+    return hub.usage();
+  }
+}

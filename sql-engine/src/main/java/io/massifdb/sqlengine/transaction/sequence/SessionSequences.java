@@ -1,0 +1,204 @@
+package io.massifdb.sqlengine.transaction.sequence;
+
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.SequenceAccess;
+import io.massifdb.sqlengine.state.authorization.AccessCheck;
+import io.massifdb.sqlengine.state.sequence.SequenceReservations;
+import io.massifdb.sqlengine.state.sequence.SequenceStore;
+import io.massifdb.sqlengine.transaction.SchemaWork;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** nextval, currval, lastval and setval of one session. */
+public final class SessionSequences implements SequenceAccess {
+  private final SequenceStore store;
+  private final SessionTransaction transaction;
+  private final SequenceReservations reservations;
+  private final BooleanSupplier readOnly;
+  private final Supplier<Rights> rights;
+  private final Supplier<String> temporarySchema;
+  private final Runnable neverRepeat;
+  private final Map<Long, Long> obtained = new TreeMap<>();
+
+  /** The sequence of the latest nextval; 0 before the first. */
+  private long lastSequence;
+
+  public SessionSequences(
+      SequenceStore store,
+      SessionTransaction transaction,
+      BooleanSupplier readOnly,
+      Supplier<Rights> rights,
+      Supplier<String> temporarySchema,
+      Runnable neverRepeat) {
+    this.neverRepeat = neverRepeat;
+    this.temporarySchema = temporarySchema;
+    this.rights = rights;
+    this.store = store;
+    this.transaction = transaction;
+    this.reservations = new SequenceReservations(store);
+    this.readOnly = readOnly;
+  }
+
+  @Override
+  public long next(long sequenceOid, int expected) {
+    requireWritable("nextval");
+    SequenceDescriptor sequence = find(sequenceOid);
+    if (!mayTakeForIdentity(sequence)) {
+      require(sequence, "usage", "update");
+    }
+    return draw(sequence, expected);
+  }
+
+  @Override
+  public long nextOfIdentity(long sequenceOid, int expected) {
+    requireWritable("nextval");
+    return draw(find(sequenceOid), expected);
+  }
+
+  private long draw(SequenceDescriptor seen, int expected) {
+    SequenceDescriptor sequence = transaction.locks().lockToDraw(seen);
+    long sequenceOid = sequence.id();
+    SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
+    long value;
+    if (restart == null) {
+      value = reservations.next(sequence, expected);
+    } else {
+      value = restart.position.next(sequence);
+      restart.position = new SequencePosition(value, true);
+    }
+    obtained.put(sequenceOid, value);
+    lastSequence = sequenceOid;
+    return value;
+  }
+
+  public SequencePosition position(SequenceDescriptor sequence) {
+    SchemaWork.Restart restart = transaction.schema().restartOf(sequence.id());
+    return restart == null ? store.position(sequence) : restart.position;
+  }
+
+  /** Null if the sequence has handed out no value since its start or restart. */
+  public @Nullable Long lastValue(long sequenceId) {
+    if (!(transaction.catalog().relation(sequenceId).orElse(null)
+        instanceof SequenceDescriptor sequence)) {
+      return null;
+    }
+    SequencePosition position = position(sequence);
+    return position.called() ? position.value() : null;
+  }
+
+  public void statementRepeats(IntSupplier count) {
+    reservations.statementRepeats(count);
+  }
+
+  public void statementEnded() {
+    statementEnded(false);
+  }
+
+  public void statementEnded(boolean mayRepeat) {
+    reservations.statementEnded(mayRepeat);
+  }
+
+  /** DISCARD SEQUENCES. */
+  public void discard() {
+    reservations.discardAll();
+    obtained.clear();
+    lastSequence = 0;
+  }
+
+  private void requireWritable(String function) {
+    if (readOnly.getAsBoolean()) {
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          "cannot execute " + function + "() in a read-only transaction");
+    }
+  }
+
+  /** Rows may be added to the table of an identity column without a right on its sequence. */
+  private boolean mayTakeForIdentity(SequenceDescriptor sequence) {
+    TableDescriptor table = transaction.catalog().table(sequence.ownerTableId()).orElse(null);
+    return table != null
+        && table
+            .findColumn(sequence.ownerColumnId())
+            .filter(column -> column.filling().isIdentity())
+            .isPresent()
+        && rights.get().mayOnAnyColumn("insert", table);
+  }
+
+  private void require(SequenceDescriptor sequence, String privilege, String other) {
+    Rights user = rights.get();
+    if (!user.may(privilege, sequence) && !user.may(other, sequence)) {
+      throw Rights.denied("sequence", sequence.name());
+    }
+  }
+
+  private SequenceDescriptor find(long oid) {
+    if (transaction.catalog().relation(oid).orElse(null) instanceof SequenceDescriptor sequence) {
+      AccessCheck.requireOwnTemporary(
+          sequence, transaction.catalog(), temporarySchema.get(), rights.get());
+      return sequence;
+    }
+    String name =
+        transaction.catalog().relation(oid).map(it -> it.name()).orElse(Long.toString(oid));
+    throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a sequence");
+  }
+
+  @Override
+  public long current(long sequenceOid) {
+    require(find(sequenceOid), "usage", "select");
+    Long value = obtained.get(sequenceOid);
+    if (value == null) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          "currval of sequence \"%s\" is not yet defined in this session"
+              .formatted(find(sequenceOid).name()));
+    }
+    return value;
+  }
+
+  @Override
+  public long last() {
+    Long value = obtained.get(lastSequence);
+    if (value == null) {
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, "lastval is not yet defined in this session");
+    }
+    if (transaction.catalog().relation(lastSequence).orElse(null)
+            instanceof SequenceDescriptor sequence
+        && !mayTakeForIdentity(sequence)) {
+      require(sequence, "usage", "select");
+    }
+    return value;
+  }
+
+  @Override
+  public long set(long sequenceOid, long value, boolean called) {
+    requireWritable("setval");
+    SequenceDescriptor sequence = find(sequenceOid);
+    require(sequence, "update", "update");
+    sequence = transaction.locks().lockToDraw(sequence);
+    SequencePosition position = SequencePosition.checked(sequence, value, called);
+    reservations.discard(sequenceOid);
+    SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
+    if (restart == null) {
+      // A retry would move the sequence back over the values that others have taken since.
+      neverRepeat.run();
+      store.set(sequence, position);
+    } else {
+      restart.position = position;
+    }
+    if (called) {
+      obtained.put(sequenceOid, value);
+    }
+    return value;
+  }
+}

@@ -1,0 +1,65 @@
+package io.massifdb.sqlengine.transaction.usage;
+
+import io.massifdb.systemcatalog.state.Counter;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.Nullable;
+
+/** This node's counts for one database, table or index. Thread-safe. */
+final class Counters {
+  private static final List<Counter> ALL = List.of(Counter.values());
+
+  final long oid;
+
+  /** Of an index, its table; else the same as {@link #oid}. */
+  final long tableId;
+
+  /** Null when these are a database's. */
+  final @Nullable Counters database;
+
+  private final AtomicLongArray values = new AtomicLongArray(ALL.size());
+
+  // Of the sweeping thread.
+  private long sumAtSweep;
+  private int quietSweeps;
+
+  Counters(long oid, long tableId, @Nullable Counters database) {
+    this.oid = oid;
+    this.tableId = tableId;
+    this.database = database;
+  }
+
+  void add(Counter counter, long amount) {
+    values.addAndGet(counter.number(), amount);
+  }
+
+  void set(Counter counter, long value) {
+    values.set(counter.number(), value);
+  }
+
+  long get(Counter counter) {
+    return values.get(counter.number());
+  }
+
+  void reset() {
+    ALL.forEach(counter -> set(counter, 0));
+  }
+
+  /** Those that are not zero. */
+  void addTo(List<Figure> figures) {
+    for (Counter counter : ALL) {
+      long value = get(counter);
+      if (value != 0) {
+        figures.add(new Figure(oid, counter, value));
+      }
+    }
+  }
+
+  /** For how many calls in a row nothing has changed. */
+  int quietSweeps() {
+    long sum = ALL.stream().mapToLong(this::get).sum();
+    quietSweeps = sum == sumAtSweep ? quietSweeps + 1 : 0;
+    sumAtSweep = sum;
+    return quietSweeps;
+  }
+}

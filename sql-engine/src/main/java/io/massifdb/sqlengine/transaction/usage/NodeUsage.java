@@ -1,0 +1,231 @@
+package io.massifdb.sqlengine.transaction.usage;
+
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.usage.TableUsage;
+import io.massifdb.expression.SqlException;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.planner.Planner;
+import io.massifdb.planner.explain.Explanation;
+import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.sqlengine.state.peers.NodeQuestions;
+import io.massifdb.sqlengine.state.statistics.StatisticsStore;
+import io.massifdb.systemcatalog.state.Counter;
+import io.massifdb.systemcatalog.state.StatementCost;
+import io.massifdb.systemcatalog.state.StatisticsPort.Statements;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What this node has counted since it started, and its answers to those who ask. Thread-safe. */
+public final class NodeUsage {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeUsage.class);
+  private static final Duration TELLING_TIMEOUT = Duration.ofSeconds(1);
+  private static final byte[] DONE = new byte[0];
+
+  /** A console asks every few seconds, so only the most costly statements have theirs printed. */
+  private static final int PLANS_SHOWN = 500;
+
+  final CounterRegistry counters = new CounterRegistry();
+  final StatementRegistry statements = new StatementRegistry();
+  final Set<SessionUsage> sessions = ConcurrentHashMap.newKeySet();
+
+  private final NodeId self;
+  private final NodeQuestions questions;
+  private final CatalogStore catalog;
+  private final StatisticsStore statistics;
+  private final Clock clock;
+  private final TableCounting tables;
+  private volatile long statementsResetMicros;
+
+  public NodeUsage(
+      NodeId self,
+      NodeQuestions questions,
+      CatalogStore catalog,
+      StatisticsStore statistics,
+      Clock clock) {
+    this.self = self;
+    this.questions = questions;
+    this.catalog = catalog;
+    this.statistics = statistics;
+    this.clock = clock;
+    this.tables =
+        new TableCounting(
+            counters,
+            catalog,
+            null,
+            (table, changed, added) -> statistics.count(table, changed, added, 0));
+    this.statementsResetMicros = nowMicros();
+    for (String topic : UsageCodec.TOPICS) {
+      questions.answer(topic, new Answerer(topic));
+    }
+  }
+
+  /** For plans that run without a session. */
+  public TableUsage tables() {
+    return tables;
+  }
+
+  /** Forgets the counters of what was dropped. For one thread, now and then. */
+  public void sweep() {
+    counters.sweep(catalog.latest());
+  }
+
+  /** This node has stored new statistics of the tables. The others read them before it returns. */
+  public void analyzed(List<Long> tableIds, boolean automatically) {
+    if (tableIds.isEmpty()) {
+      return;
+    }
+    for (Counters table : countersOf(tableIds)) {
+      table.add(automatically ? Counter.AUTOMATIC_ANALYSES : Counter.ANALYSES, 1);
+      table.set(
+          automatically ? Counter.LAST_AUTOMATIC_ANALYSIS : Counter.LAST_ANALYSIS, nowMicros());
+      table.set(Counter.MODIFIED_SINCE_ANALYSIS, 0);
+    }
+    // A node that does not hear of it reads them at its next refresh.
+    var _ =
+        questions.askOthers(
+            UsageCodec.ANALYZED, UsageCodec.numbers(tableIds), TELLING_TIMEOUT, _ -> false);
+  }
+
+  /** A TRUNCATE has committed: the tables count as never analyzed, on all nodes. Does not fail. */
+  public void emptied(List<Long> tableIds) {
+    List<Long> known = tableIds.stream().filter(statistics::isKnown).toList();
+    if (known.isEmpty()) {
+      return;
+    }
+    try {
+      known.forEach(statistics::remove);
+    } catch (SqlException e) {
+      LOG.debug("statistics not removed", e);
+    }
+    var _ =
+        questions.askOthers(
+            UsageCodec.EMPTIED, UsageCodec.numbers(known), TELLING_TIMEOUT, _ -> false);
+  }
+
+  private List<Counters> countersOf(List<Long> tableIds) {
+    List<Counters> found = new ArrayList<>();
+    for (long id : tableIds) {
+      Counters table = tables.table(id);
+      if (table != null) {
+        found.add(table);
+      }
+    }
+    return found;
+  }
+
+  private final class Answerer implements UnaryOperator<byte[]> {
+    private final String topic;
+
+    Answerer(String topic) {
+      this.topic = topic;
+    }
+
+    @Override
+    public byte[] apply(byte[] question) {
+      List<Long> asked = UsageCodec.numbers(question);
+      return switch (topic) {
+        case UsageCodec.DATABASES -> UsageCodec.figures(ofDatabases());
+        case UsageCodec.RELATIONS ->
+            UsageCodec.figures(figures(counters.relations(asked.getFirst())));
+        case UsageCodec.STATEMENTS ->
+            UsageCodec.statements(statements(asked.get(0) != 0, asked.get(1) != 0));
+        case UsageCodec.RESET_COUNTERS -> resetCounters(asked.get(0), asked.get(1));
+        case UsageCodec.RESET_STATEMENTS ->
+            resetStatements(new StatementCost.Key(asked.get(0), asked.get(1), asked.get(2)));
+        case UsageCodec.ANALYZED -> analyzedElsewhere(asked);
+        case UsageCodec.EMPTIED -> reload(asked);
+        case UsageCodec.SESSIONS -> UsageCodec.numbers(List.of((long) sessions.size()));
+        default -> throw new AssertionError("no answer to " + topic);
+      };
+    }
+  }
+
+  private List<Figure> ofDatabases() {
+    List<Figure> figures = figures(counters.databases());
+    sessions.forEach(session -> session.addTo(figures));
+    return figures;
+  }
+
+  private static List<Figure> figures(Collection<Counters> all) {
+    List<Figure> figures = new ArrayList<>();
+    all.forEach(each -> each.addTo(figures));
+    return figures;
+  }
+
+  private Statements statements(boolean withEntries, boolean withPlans) {
+    record Read(StatementCost cost, @Nullable PhysicalPlan plan) {}
+    long zeroMicros = nowMicros() - clock.monotonicNanos() / 1000;
+    List<Read> all = new ArrayList<>();
+    if (withEntries) {
+      statements
+          .all()
+          .forEach(it -> all.add(new Read(it.cost(self.value(), zeroMicros), it.plan())));
+    }
+    all.sort(Comparator.comparingDouble(it -> -it.cost().whole().total()));
+    List<StatementCost> costs = new ArrayList<>(all.size());
+    int plansLeft = withPlans ? PLANS_SHOWN : 0;
+    for (Read read : all) {
+      PhysicalPlan plan = read.plan();
+      costs.add(plan != null && plansLeft-- > 0 ? read.cost().withPlan(json(plan)) : read.cost());
+    }
+    return new Statements(costs, statements.evictions(), statementsResetMicros);
+  }
+
+  private String json(PhysicalPlan plan) {
+    return Explanation.of(plan, Planner.estimator(statistics.forPlanner()), _ -> null, true)
+        .json(List.of());
+  }
+
+  /**
+   * @param oid of a table or an index; 0 for all, and for the database itself
+   */
+  private byte[] resetCounters(long databaseId, long oid) {
+    Counters database = counters.database(databaseId);
+    if (oid == 0) {
+      database.reset();
+      sessions.forEach(session -> session.restartTime(databaseId));
+    }
+    counters.relations(databaseId).stream()
+        .filter(it -> oid == 0 || it.oid == oid)
+        .forEach(Counters::reset);
+    database.set(Counter.LAST_RESET, nowMicros());
+    return DONE;
+  }
+
+  private byte[] resetStatements(StatementCost.Key which) {
+    statements.reset(which);
+    if (which.isAll()) {
+      statementsResetMicros = nowMicros();
+    }
+    return DONE;
+  }
+
+  private byte[] analyzedElsewhere(List<Long> tableIds) {
+    countersOf(tableIds).forEach(table -> table.set(Counter.MODIFIED_SINCE_ANALYSIS, 0));
+    tableIds.forEach(statistics::restartCounts);
+    return reload(tableIds);
+  }
+
+  private byte[] reload(List<Long> tableIds) {
+    try {
+      statistics.reload(tableIds);
+    } catch (SqlException e) {
+      LOG.debug("statistics not refreshed", e);
+    }
+    return DONE;
+  }
+
+  private long nowMicros() {
+    return clock.wallMillis() * 1000;
+  }
+}

@@ -1,0 +1,102 @@
+package io.massifdb.sqlengine.transaction.usage;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.sqlengine.state.plancache.PlanCache;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.statistics.StatisticsStore;
+import io.massifdb.sqlengine.state.statistics.TableSampler;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps statistics up to date in the background. Thread-safe. */
+public final class StatisticsCollection {
+  private static final Logger LOG = LoggerFactory.getLogger(StatisticsCollection.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+  /** A node that starts plans without statistics until it has read them. */
+  private static final Duration FIRST = Duration.ofSeconds(1);
+
+  private final StatisticsStore store;
+  private final TableSampler sampler;
+  private final StatementPlanner planner;
+  private final PlanCache plans;
+  private final NodeUsage usage;
+  private final CatalogStore catalog;
+  private final Clock clock;
+  private volatile boolean closed;
+
+  /** The tables that had statistics or counts but were not in the catalog, in the last round. */
+  private Set<Long> missing = Set.of();
+
+  public StatisticsCollection(
+      CatalogStore catalog,
+      StatementPlanner planner,
+      PlanCache plans,
+      StatisticsStore statistics,
+      TableSampler sampler,
+      NodeUsage usage,
+      Clock clock) {
+    this.store = statistics;
+    this.sampler = sampler;
+    this.planner = planner;
+    this.plans = plans;
+    this.usage = usage;
+    this.catalog = catalog;
+    this.clock = clock;
+  }
+
+  public void start(Scheduler scheduler) {
+    scheduler.spawnBackground("statistics", this::run);
+  }
+
+  public void close() {
+    closed = true;
+  }
+
+  private void run() {
+    boolean known = false;
+    while (!closed) {
+      try {
+        clock.sleep(known ? INTERVAL : FIRST);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+        return;
+      }
+      try {
+        store.refresh();
+        known = true;
+        store.due().forEach(this::collect);
+        usage.sweep();
+        removeOrphans();
+        plans.dropOutdated();
+      } catch (RuntimeException e) {
+        LOG.debug("statistics not refreshed", e);
+      }
+    }
+  }
+
+  /** A table that is missing only once may be new to this node. */
+  private void removeOrphans() {
+    Set<Long> before = missing;
+    missing = new TreeSet<>(store.trackedTables());
+    missing.removeIf(id -> catalog.latest().table(id).isPresent());
+    missing.stream().filter(id -> !closed && before.contains(id)).forEach(store::drop);
+  }
+
+  private void collect(long tableId) {
+    CatalogSnapshot latest = catalog.latest();
+    var table = latest.table(tableId);
+    if (table.isEmpty() || closed) {
+      return;
+    }
+    store.put(tableId, sampler.sample(planner.indexedLayout(table.get(), latest), () -> {}));
+    usage.analyzed(List.of(tableId), /* automatically= */ true);
+  }
+}

@@ -1,0 +1,44 @@
+package io.massifdb.sqlengine.transaction.user;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.privilege.PastRead;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import java.util.HashMap;
+import java.util.Map;
+
+/// The history of the catalog, from the time that a session's transaction reads up to the present.
+public final class CatalogPast implements PastRead.Source {
+  private final SessionTransaction transaction;
+  private final History history;
+  private final Map<Long, CatalogSnapshot> beforeDrops = new HashMap<>();
+
+  public CatalogPast(SessionTransaction transaction, History history) {
+    this.transaction = transaction;
+    this.history = history;
+    transaction.onEnd(_ -> beforeDrops.clear());
+  }
+
+  /// Whether the transaction reads the past at all.
+  public boolean isRead() {
+    return transaction.readsPast();
+  }
+
+  @Override
+  public CatalogSnapshot then() {
+    return transaction.catalog();
+  }
+
+  @Override
+  public CatalogSnapshot beforeDropOf(Relation relation) {
+    return beforeDrops.computeIfAbsent(
+        relation.id(),
+        _ ->
+            history
+                .lastWrite(CatalogKeys.of(relation), transaction.open().readTimestamp())
+                .map(change -> history.catalogAt(change.at()))
+                .orElseGet(this::then));
+  }
+}

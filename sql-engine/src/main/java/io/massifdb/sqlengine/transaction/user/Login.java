@@ -1,0 +1,53 @@
+package io.massifdb.sqlengine.transaction.user;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.auth.Authentication;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who logged in.
+ *
+ * @param role as it was then; null only if the server trusts every user and this one has no role
+ */
+public record Login(String name, @Nullable RoleDescriptor role) {
+  /**
+   * @throws SqlException 28000 when the role is no longer the one whose password was checked
+   */
+  public static Login of(String name, Authentication authentication, CatalogSnapshot catalog) {
+    RoleDescriptor role = catalog.role(name).orElse(null);
+    boolean admitted =
+        switch (authentication) {
+          case Authentication.Trust _ -> true;
+          case Authentication.Password(String verifier) ->
+              role != null && role.login() && verifier.equals(role.scramVerifier());
+        };
+    if (!admitted) {
+      throw new SqlException(
+          SqlState.INVALID_AUTHORIZATION_SPECIFICATION,
+          "role \"" + name + "\" was changed or dropped during authentication");
+    }
+    return new Login(name, role);
+  }
+
+  /** Whether the user may do everything without having a role. */
+  boolean trusted() {
+    return role == null;
+  }
+
+  public boolean superuser() {
+    return role == null || role.superuser();
+  }
+
+  /** Rights are looked up by name, so a later role of the same name must not lend its own. */
+  void requireNoNamesake(CatalogSnapshot catalog) {
+    RoleDescriptor now = catalog.role(name).orElse(null);
+    if (role != null && now != null && now.id() != role.id()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: role \"" + name + "\" was replaced after this session logged in");
+    }
+  }
+}

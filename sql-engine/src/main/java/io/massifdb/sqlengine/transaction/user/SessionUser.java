@@ -1,0 +1,226 @@
+package io.massifdb.sqlengine.transaction.user;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.privilege.PastRead;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlengine.state.settings.SettingDefinition;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * In whose name a session acts: who logged in, SET SESSION AUTHORIZATION in his place, SET ROLE in
+ * that one's. The last two are settings, which follow the transaction.
+ *
+ * <p>Where any user is trusted, somebody for whom there is no role may do everything under the name
+ * that he came with, for as long as his session lasts. Confined to the session's thread.
+ */
+public final class SessionUser {
+
+  static final String NONE = "none";
+
+  private final String login;
+  private final Login identity;
+  private final long databaseId;
+  private final SessionSettings settings;
+  private final Supplier<CatalogSnapshot> catalog;
+  private final CatalogPast past;
+
+  /// The ids that these names had when SET ROLE or SET SESSION AUTHORIZATION admitted them.
+  private final Map<String, Long> assumed = new HashMap<>();
+
+  // Each statement asks several times who the user is.
+  private String current = "";
+  private @Nullable String definer;
+  private boolean restricted;
+  private long currentVersion = -1;
+
+  private @Nullable Rights rights;
+  private @Nullable CatalogSnapshot rightsCatalog;
+  private boolean rightsReadPast;
+
+  public SessionUser(
+      Login identity,
+      long databaseId,
+      SessionSettings settings,
+      Supplier<CatalogSnapshot> catalog,
+      CatalogPast past) {
+    this.past = past;
+    this.login = identity.name();
+    this.identity = identity;
+    this.databaseId = databaseId;
+    this.settings = settings;
+    this.catalog = catalog;
+    settings.askForSuperuser(() -> rights().isUnrestricted());
+    settings.fix(SettingDefinition.SESSION, login);
+  }
+
+  /** {@code session_user}. */
+  public String session() {
+    return settings.get(SettingDefinition.SESSION);
+  }
+
+  /** {@code current_user}. */
+  public String current() {
+    return definer != null ? definer : outer();
+  }
+
+  /// The current user outside of all routines.
+  private String outer() {
+    if (currentVersion != settings.version()) {
+      currentVersion = settings.version();
+      String role = settings.get(SettingDefinition.ROLE);
+      current = role.equals(NONE) ? session() : role;
+    }
+    return current;
+  }
+
+  /** Runs a SECURITY DEFINER routine in the name of its owner. */
+  public <T extends @Nullable Object> T as(Owner owner, Supplier<T> work) {
+    String before = definer;
+    definer = owner.name(catalog.get());
+    try {
+      return work.get();
+    } finally {
+      definer = before;
+    }
+  }
+
+  /** As {@link #as}, for routines that the session's user has not chosen to call. */
+  public <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {
+    boolean before = restricted;
+    restricted = true;
+    try {
+      return as(owner, work);
+    } finally {
+      restricted = before;
+    }
+  }
+
+  public boolean isRestricted() {
+    return restricted;
+  }
+
+  private void requireNoDefiner(String setting) {
+    if (definer != null) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "cannot set parameter \""
+              + setting
+              + "\" within "
+              + (restricted ? "security-restricted operation" : "security-definer function"));
+    }
+  }
+
+  /** Whether this user may do everything though there is no role of his name. */
+  public boolean isTrusted() {
+    return isTrusted(current());
+  }
+
+  public boolean isTrusted(String user) {
+    return identity.trusted() && user.equals(login);
+  }
+
+  /** What the current user may do. */
+  @SuppressWarnings("ReferenceEquality") // the same snapshot, not an equal one
+  public Rights rights() {
+    CatalogSnapshot now = catalog.get();
+    Rights known = rights;
+    if (known == null
+        || rightsCatalog != now
+        || rightsReadPast != past.isRead()
+        || !known.user().equals(current())) {
+      requireNoNamesake(outer(), now);
+      known = Rights.of(now, current(), isTrusted()).in(databaseId);
+      rightsReadPast = past.isRead();
+      if (rightsReadPast) {
+        known =
+            known.reading(
+                new PastRead(Rights.of(now, outer(), isTrusted(outer())).in(databaseId), past));
+      }
+      rights = known;
+      rightsCatalog = now;
+    }
+    return known;
+  }
+
+  private Rights rightsOf(String user) {
+    CatalogSnapshot now = catalog.get();
+    requireNoNamesake(user, now);
+    return Rights.of(now, user, isTrusted(user)).in(databaseId);
+  }
+
+  /// Rights are looked up by name, so a later role of the same name must not lend its own.
+  private void requireNoNamesake(String user, CatalogSnapshot now) {
+    identity.requireNoNamesake(now);
+    Long id = assumed.get(user);
+    if (id != null && now.role(user).filter(it -> it.id() != id).isPresent()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: role \"" + user + "\" was replaced after this session assumed it");
+    }
+  }
+
+  /**
+   * Refuses DDL by a session whose role was dropped: it would create objects whose owner has no
+   * role.
+   */
+  public void requireRole(CatalogSnapshot changed) {
+    requireNoNamesake(outer(), changed);
+    if (!isTrusted() && changed.role(current()).isEmpty()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied: role \"" + current() + "\" no longer exists");
+    }
+  }
+
+  /** SET ROLE; null for its default. */
+  void setRole(@Nullable String value, boolean local) {
+    requireNoDefiner(SettingDefinition.ROLE);
+    String role = value == null ? NONE : value;
+    if (!role.equals(NONE) && !role.equals(session())) {
+      Authorizer.checkSetRole(rightsOf(session()), existing(role));
+      assumed.put(role, existing(role).id());
+    }
+    settings.set(SettingDefinition.ROLE, role, local);
+    settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
+  }
+
+  /** SET SESSION AUTHORIZATION; null for who logged in. */
+  public void setSession(@Nullable String value, boolean local) {
+    requireNoDefiner(SettingDefinition.SESSION);
+    String user = value == null ? login : value;
+    if (!user.equals(login)) {
+      long id = existing(user).id();
+      Authorizer.checkSetSessionAuthorization(rightsOf(login));
+      assumed.put(user, id);
+    }
+    settings.set(SettingDefinition.ROLE, NONE, local);
+    settings.set(SettingDefinition.SESSION, user, local);
+    settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
+  }
+
+  private RoleDescriptor existing(String name) {
+    return catalog
+        .get()
+        .role(name)
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.INVALID_PARAMETER_VALUE, "role \"" + name + "\" does not exist"));
+  }
+
+  public void set(String name, @Nullable String value, boolean local) {
+    if (name.equalsIgnoreCase(SettingDefinition.ROLE)) {
+      setRole(value, local);
+    } else {
+      setSession(value, local);
+    }
+  }
+}
