@@ -3,10 +3,10 @@ package io.massifdb.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.execution.profile.PlanProfile;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.Technique;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;

@@ -3,8 +3,8 @@ package io.massifdb.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.execution.memory.MemoryBudget;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.Technique;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.Planner;
-import io.massifdb.planner.Statistics;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.planner.statistics.StatisticsSample;
 import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.sqlfrontend.parser.SqlParser;

@@ -4,15 +4,15 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.dml.DmlPlanner;
-import io.massifdb.planner.dml.IndexedLayouts;
 import io.massifdb.planner.dml.PartitionWrites;
-import io.massifdb.planner.join.JoinOrder;
+import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.metadata.Metadata;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.statistics.Statistics;
+import io.massifdb.planner.translate.QueryPlanner;
 import io.massifdb.sqlfrontend.algebra.Clusters;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
@@ -27,9 +27,9 @@ import org.apache.calcite.plan.RelOptCluster;
 /// Makes physical plans. Pure: the same statement, catalogue, statistics, settings and answers
 /// about values (`peek.Peeking`) give the same plan. Confined to one thread.
 ///
-/// Rules rewrite the algebra ([Phases]); then one walk over the tree builds the plan
-/// ([RelTranslator]): it pushes conditions and needed columns down, orders joins ([JoinOrder]),
-/// chooses indexes ([AccessPaths]) and join algorithms (`JoinBuilder`). It compares a few
+/// Rules rewrite the algebra (`Phases`); then one walk over the tree builds the plan
+/// (`RelTranslator`): it pushes conditions and needed columns down, orders joins (`JoinOrder`),
+/// chooses indexes (`AccessPaths`) and join algorithms (`JoinBuilder`). It compares a few
 /// alternatives at each node and searches no further, which keeps planning near a millisecond and
 /// even joins of sixty tables cheap.
 public final class Planner {
@@ -93,6 +93,7 @@ public final class Planner {
   public Expression condition(
       RowExpressions condition, CatalogSnapshot catalog, Statistics statistics) {
     return new QueryPlanner(catalog, statistics, settings, cluster, trace)
+        .definitions()
         .translate(condition, column -> column)
         .getFirst();
   }
@@ -100,7 +101,8 @@ public final class Planner {
   /// The table's layout with the expressions of all its indexes.
   public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
     return IndexedLayouts.of(
-        table, new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace));
+        table,
+        new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace).definitions());
   }
 
   /// How many rows the plan is expected to deliver; valid for every node of it.

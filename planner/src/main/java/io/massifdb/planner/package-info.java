@@ -1,5 +1,5 @@
 /// Turns Calcite's algebra into an immutable physical plan. [Planner] is the entry. It is pure: the
-/// same statement, catalog, statistics and settings give the same plan. A [Technique] can be
+/// same statement, catalog, statistics and settings give the same plan. A `Technique` can be
 /// switched off by a setting, which changes plans and never results.
 ///
 /// ## Input
@@ -36,7 +36,8 @@
 /// down (ADR 0107), and folds constants with the executor's own kernels. It asks `join` for the
 /// order and algorithm of joins and `access` for the index of each read; both estimate physical
 /// plans with `cost`. `dml` adds the writes, and `distribute` moves work to the nodes of the
-/// ranges. `effects` finds the nodes of the finished plan that must work row by row.
+/// ranges. These packages hand each other the parts of `piece`, and get their expressions from
+/// `rex` and `scalar`. `effects` finds the nodes of the finished plan that must work row by row.
 ///
 /// ## What every rewrite must keep
 ///

@@ -1,24 +1,25 @@
 package io.massifdb.planner.access;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.cost.PlanCosts;
+import io.massifdb.planner.index.IndexExpressions;
+import io.massifdb.planner.index.IndexOrder;
+import io.massifdb.planner.index.TableRead;
+import io.massifdb.planner.piece.FirstRows;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import io.massifdb.planner.plan.SpanTemplate;
+import io.massifdb.planner.scalar.Disjunctions;
 import io.massifdb.planner.statistics.ColumnStatistics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,90 +46,22 @@ public final class AccessPaths {
 
   private static final int UNION_INPUTS_MAX = 8;
 
-  /// What is read from a table.
-  ///
-  /// @param output ordinals of the columns to deliver
-  /// @param conjuncts over the ordinals
-  /// @param generated what the hidden columns of indexes hold, by ordinal
-  /// @param exactPredicates the ordinals of the predicates that every entry of their index is sure
-  ///   to satisfy
-  public record Read(
-      TableLayout table,
-      List<Integer> output,
-      List<Expression> conjuncts,
-      Locking locking,
-      Map<Integer, Expression> generated,
-      Set<Integer> exactPredicates) {
-    public Read(
-        TableLayout table,
-        List<Integer> output,
-        List<Expression> conjuncts,
-        Locking locking,
-        Map<Integer, Expression> generated) {
-      this(table, output, conjuncts, locking, generated, Set.of());
-    }
-
-    /// The conjuncts of a partial index's predicate, in the form that those of the read have.
-    List<Expression> predicate(IndexLayout index) {
-      return Each.map(
-          ExpressionTree.conjuncts(generated.get(index.condition())),
-          part -> IndexExpressions.replace(part, table, generated));
-    }
-
-    /// The conditions that an entry of the index may still fail.
-    List<Expression> openOn(IndexLayout index) {
-      if (!exactPredicates.contains(index.condition())) {
-        return conjuncts;
-      }
-      List<Expression> known = predicate(index);
-      return Each.filter(conjuncts, it -> !known.contains(it));
-    }
-
-    /// The primary keys of the rows that pass other conditions.
-    Read keysWhere(List<Expression> conditions) {
-      // Locked rows are tested again, and what is volatile must be asked once.
-      List<Expression> tested =
-          Each.filter(conditions, it -> !(locking.locks() && ExpressionTree.isVolatile(it)));
-      return new Read(
-          table,
-          table.primary().keyOrdinals(),
-          tested,
-          locking.ofCandidates(),
-          generated,
-          exactPredicates);
-    }
-
-    /// Conditions as they are tested on the entries of an index, which may be the primary one.
-    public List<Expression> testedOn(IndexLayout index, List<Expression> conditions) {
-      return generated.isEmpty()
-          ? conditions
-          : Each.map(conditions, it -> IndexExpressions.restore(it, this, index));
-    }
-
-    /// With further columns behind the others.
-    Read with(Set<Integer> ordinals) {
-      Set<Integer> all = new LinkedHashSet<>(output);
-      all.addAll(ordinals);
-      return new Read(table, List.copyOf(all), conjuncts, locking, generated, exactPredicates);
-    }
-  }
-
   /// A way through one index.
   ///
   /// @param seeks cost of getting to the entries
   private record Path(IndexLayout index, SpanBuilder.Spans spans, double seeks, double entries) {
-    double cost(Read read, double share) {
+    double cost(TableRead read, double share) {
       double each = !isDirect(read, index) ? 1 + JoinCosts.SEEK : index.primary() ? 1 : 0.9;
       return seeks
           + share * (entries * each + JoinCosts.conflicts(index, spans.template(), entries));
     }
 
-    double costWithConflicts(Read read) {
+    double costWithConflicts(TableRead read) {
       boolean whole = spans.template().isAll() && index.condition() < 0;
       return whole ? Math.max(cost(read, 1), WHOLE_SCAN_ROWS_MIN) : cost(read, 1);
     }
 
-    PhysicalPlan keys(Read read) {
+    PhysicalPlan keys(TableRead read) {
       return TableReads.by(read.keysWhere(List.of()), index, spans, /* reverse= */ false);
     }
   }
@@ -145,7 +78,7 @@ public final class AccessPaths {
   public record Planned(PhysicalPlan plan, double cost) {}
 
   /// The cheapest plan; its output is exactly the wanted columns.
-  public Planned plan(Read read) {
+  public Planned plan(TableRead read) {
     List<Path> paths = paths(read);
     Path path = cheapest(paths, read);
     Planned best =
@@ -167,7 +100,7 @@ public final class AccessPaths {
     return intersectionOr(best, read, paths);
   }
 
-  private static Path cheapest(List<Path> paths, Read read) {
+  private static Path cheapest(List<Path> paths, TableRead read) {
     Path best = paths.getFirst();
     double least = best.costWithConflicts(read);
     for (Path path : paths.subList(1, paths.size())) {
@@ -183,9 +116,9 @@ public final class AccessPaths {
   /// The first rows, of which no others are locked; the output begins with the wanted columns.
   ///
   /// @param first over the ordinals
-  public PhysicalPlan first(Read read, FirstRows first) {
+  public PhysicalPlan first(TableRead read, FirstRows first) {
     FirstRows ofRows = first.map(it -> IndexExpressions.restore(it, read, read.table().primary()));
-    Read wide = read.with(ofRows.columns());
+    TableRead wide = read.with(ofRows.columns());
     Planned whole = plan(wide);
     if (first.keys().isEmpty()) {
       return first.limited(whole.plan());
@@ -212,7 +145,7 @@ public final class AccessPaths {
 
   /// A path that has a wanted order, or its leading keys.
   private record Ordered(Path path, IndexOrder order) {
-    PhysicalPlan read(Read read) {
+    PhysicalPlan read(TableRead read) {
       return TableReads.by(read, path.index(), path.spans(), order.backward());
     }
   }
@@ -221,7 +154,7 @@ public final class AccessPaths {
   /// `costMax`.
   ///
   /// @param rows of which the first are wanted, were everything read
-  private @Nullable Ordered inOrder(Read read, FirstRows first, double rows, double costMax) {
+  private @Nullable Ordered inOrder(TableRead read, FirstRows first, double rows, double costMax) {
     Ordered best = null;
     double bestCost = costMax;
     for (Path path : paths(read)) {
@@ -259,7 +192,7 @@ public final class AccessPaths {
   }
 
   /// The share of a path's entries before the first that passes.
-  private double passedOver(Read read, Path path, double rows) {
+  private double passedOver(TableRead read, Path path, double rows) {
     double ofCondition =
         read.conjuncts().stream()
             .filter(conjunct -> !path.spans().used().contains(conjunct))
@@ -276,7 +209,7 @@ public final class AccessPaths {
   }
 
   /// The primary index comes first.
-  private List<Path> paths(Read read) {
+  private List<Path> paths(TableRead read) {
     SpanBuilder builder = new SpanBuilder(read.conjuncts());
     List<Path> paths = new ArrayList<>();
     addPaths(read, read.table().primary(), builder, paths);
@@ -291,7 +224,7 @@ public final class AccessPaths {
     return paths;
   }
 
-  private void addPaths(Read read, IndexLayout index, SpanBuilder builder, List<Path> paths) {
+  private void addPaths(TableRead read, IndexLayout index, SpanBuilder builder, List<Path> paths) {
     SpanBuilder.Spans spans = spans(read, index, builder);
     paths.add(path(read, index, spans, SPAN_COST));
     ColumnStatistics leading = estimator.keyColumn(index, 0);
@@ -304,7 +237,7 @@ public final class AccessPaths {
     }
   }
 
-  private Planned unionOr(Planned best, Read read, List<List<Expression>> branches) {
+  private Planned unionOr(Planned best, TableRead read, List<List<Expression>> branches) {
     if (branches.size() > UNION_INPUTS_MAX) {
       return best;
     }
@@ -325,7 +258,7 @@ public final class AccessPaths {
     return combinedOr(best, read, SetOperation.Kind.UNION, parts, rows);
   }
 
-  private Planned intersectionOr(Planned best, Read read, List<Path> paths) {
+  private Planned intersectionOr(Planned best, TableRead read, List<Path> paths) {
     List<Path> narrowed = Each.filter(paths, path -> !path.spans().used().isEmpty());
     if (narrowed.size() < 2) {
       return best;
@@ -342,7 +275,7 @@ public final class AccessPaths {
 
   /// Primary keys from several indexes, then their rows; unless the best so far is cheaper.
   private static Planned combinedOr(
-      Planned best, Read read, SetOperation.Kind kind, List<Path> parts, double rows) {
+      Planned best, TableRead read, SetOperation.Kind kind, List<Path> parts, double rows) {
     double cost = rows * JoinCosts.SEEK;
     for (Path part : parts) {
       cost += JoinCosts.REQUEST + part.seeks() + part.entries() * (1 + JoinCosts.BUILD);
@@ -355,7 +288,7 @@ public final class AccessPaths {
     return new Planned(TableReads.rows(read, keys, read.conjuncts()), cost);
   }
 
-  private static SpanBuilder.Spans spans(Read read, IndexLayout index, SpanBuilder builder) {
+  private static SpanBuilder.Spans spans(TableRead read, IndexLayout index, SpanBuilder builder) {
     HashShards shards = HashShards.of(index, read.generated());
     if (shards == null) {
       return builder.spans(index.keyOrdinals());
@@ -370,7 +303,7 @@ public final class AccessPaths {
   }
 
   /// A partial index is of use when the query's conditions imply its predicate.
-  public static boolean applies(Read read, IndexLayout index) {
+  public static boolean applies(TableRead read, IndexLayout index) {
     if (index.condition() < 0) {
       return true;
     }
@@ -379,7 +312,7 @@ public final class AccessPaths {
         && Each.all(read.predicate(index), part -> Implication.holds(read.conjuncts(), part));
   }
 
-  private Path path(Read read, IndexLayout index, SpanBuilder.Spans found, double seeks) {
+  private Path path(TableRead read, IndexLayout index, SpanBuilder.Spans found, double seeks) {
     SpanBuilder.Spans spans =
         index.condition() < 0
             ? found
@@ -389,38 +322,27 @@ public final class AccessPaths {
   }
 
   /// Whether the index's entries are enough. Locks are on the table's rows.
-  static boolean isDirect(Read read, IndexLayout index) {
+  static boolean isDirect(TableRead read, IndexLayout index) {
     return index.primary() || (!read.locking().locks() && isCovering(read, index));
   }
 
   /// A partial index has entries for some of the rows only.
-  private double shareOf(Read read, IndexLayout index) {
+  private double shareOf(TableRead read, IndexLayout index) {
     Expression condition = index.condition() < 0 ? null : read.generated().get(index.condition());
     return condition == null ? 1 : estimator.share(read.table(), condition);
   }
 
-  private static boolean isCovering(Read read, IndexLayout index) {
+  private static boolean isCovering(TableRead read, IndexLayout index) {
     for (int ordinal : read.output()) {
-      if (!covers(read.table(), index, ordinal)) {
+      if (!IndexExpressions.covers(read.table(), index, ordinal)) {
         return false;
       }
     }
     for (Expression conjunct : read.openOn(index)) {
-      if (!covers(read.table(), index, conjunct)) {
+      if (!IndexExpressions.covers(read.table(), index, conjunct)) {
         return false;
       }
     }
     return true;
-  }
-
-  public static boolean covers(TableLayout table, IndexLayout index, int ordinal) {
-    return index.covers(table.columns().get(ordinal).id());
-  }
-
-  /// Whether an entry is enough to test a condition over the ordinals.
-  public static boolean covers(TableLayout table, IndexLayout index, Expression conjunct) {
-    return !ExpressionTree.any(
-        conjunct,
-        node -> node instanceof Expression.Column column && !covers(table, index, column.index()));
   }
 }

@@ -147,7 +147,7 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
   private static @Nullable ColumnFact prefix(Expression operand, Expression pattern, Call call) {
     Column column = column(operand, pattern);
     ColumnSpan span =
-        column != null && isPlainText(column.type()) ? LikePrefixes.span(pattern) : null;
+        column != null && KeyFacts.isPlainText(column.type()) ? LikePrefixes.span(pattern) : null;
     return column == null || span == null
         ? null
         : new ColumnFact(column.index(), span, false, call);
@@ -175,10 +175,6 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
     TypeKind other = bound.type().kind();
     boolean widened = kind.isInteger() && other.isInteger() && other.compareTo(kind) < 0;
     return direct && (widened || (column.type().sameKind(bound.type()) && kind != TypeKind.CHAR));
-  }
-
-  private static boolean isPlainText(SqlType type) {
-    return type.collation() == null && isText(type);
   }
 
   private static boolean isText(SqlType type) {

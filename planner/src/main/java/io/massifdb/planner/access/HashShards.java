@@ -8,9 +8,8 @@ import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.tree.Expression.In;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.join.LookupPaths;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.translate.Calls;
+import io.massifdb.planner.scalar.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +80,7 @@ public record HashShards(int column, Call shard) {
           && call.arguments().getFirst() instanceof Column column
           && column.index() == ordinal) {
         Expression value = call.arguments().getLast();
-        if (LookupPaths.isFormOf(value.type(), column.type())
+        if (KeyFacts.isFormOf(value.type(), column.type())
             && !ExpressionTree.hasColumns(value)
             && !ExpressionTree.isVolatile(value)) {
           return value;

@@ -12,9 +12,10 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.access.AccessPaths.Planned;
-import io.massifdb.planner.access.AccessPaths.Read;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.index.IndexExpressions;
+import io.massifdb.planner.index.TableRead;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.SpanTemplate;
@@ -34,11 +35,11 @@ public final class InvertedPaths {
   /// A comparison of scalars that keeps more rows is tested on the rows alone.
   private static final double SCALAR_SHARE_MAX = 0.5;
 
-  private final Read read;
+  private final TableRead read;
   private final CardinalityEstimator estimator;
   private final List<IndexLayout> indexes;
 
-  private InvertedPaths(Read read, CardinalityEstimator estimator, List<IndexLayout> indexes) {
+  private InvertedPaths(TableRead read, CardinalityEstimator estimator, List<IndexLayout> indexes) {
     this.read = read;
     this.estimator = estimator;
     this.indexes = indexes;
@@ -48,7 +49,7 @@ public final class InvertedPaths {
   private record Found(TermCondition condition, double share) {}
 
   /// Null when no such index knows a condition.
-  static @Nullable Planned plan(Read read, CardinalityEstimator estimator) {
+  static @Nullable Planned plan(TableRead read, CardinalityEstimator estimator) {
     InvertedPaths paths = of(read, estimator);
     return paths == null ? null : paths.plan(read.conjuncts());
   }
@@ -58,7 +59,7 @@ public final class InvertedPaths {
   ///
   /// @param conditions over the table's ordinals
   public static @Nullable Planned narrowed(
-      Read read, List<Expression> conditions, CardinalityEstimator estimator) {
+      TableRead read, List<Expression> conditions, CardinalityEstimator estimator) {
     InvertedPaths paths = of(read, estimator);
     if (paths == null) {
       return null;
@@ -72,12 +73,12 @@ public final class InvertedPaths {
     return paths.plan(all);
   }
 
-  private static @Nullable InvertedPaths of(Read read, CardinalityEstimator estimator) {
+  private static @Nullable InvertedPaths of(TableRead read, CardinalityEstimator estimator) {
     List<IndexLayout> indexes = usable(read);
     return indexes.isEmpty() ? null : new InvertedPaths(read, estimator, indexes);
   }
 
-  static List<IndexLayout> usable(Read read) {
+  static List<IndexLayout> usable(TableRead read) {
     return Each.filter(
         read.table().secondaries(),
         index ->
@@ -86,7 +87,7 @@ public final class InvertedPaths {
                 && AccessPaths.applies(read, index));
   }
 
-  static List<String> names(Read read) {
+  static List<String> names(TableRead read) {
     return Each.map(read.table().columns(), TableColumn::name);
   }
 
@@ -123,8 +124,8 @@ public final class InvertedPaths {
           table ->
               new PhysicalPlan.InvertedScan(table, terms, shown, names(read), rows, null, null));
     }
-    Read wider =
-        new Read(read.table(), read.output(), others, read.locking(), read.generated())
+    TableRead wider =
+        new TableRead(read.table(), read.output(), others, read.locking(), read.generated())
             .with(ExpressionTree.columns(test));
     TermCondition.Recheck recheck =
         new TermCondition.Recheck(

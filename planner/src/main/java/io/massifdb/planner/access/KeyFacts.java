@@ -1,10 +1,11 @@
 package io.massifdb.planner.access;
 
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.join.LookupPaths;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.IntegerBounds;
@@ -13,6 +14,7 @@ import io.massifdb.planner.plan.TimeBounds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Finds what conditions say of a partition key.
@@ -127,6 +129,27 @@ public final class KeyFacts {
   }
 
   private static boolean hasDatumsOf(SqlType value, SqlType key) {
-    return (value.kind().isInteger() && key.kind().isInteger()) || LookupPaths.isFormOf(value, key);
+    return (value.kind().isInteger() && key.kind().isInteger()) || isFormOf(value, key);
+  }
+
+  public static boolean isFormOf(SqlType value, SqlType key) {
+    boolean widened =
+        value.kind().isInteger()
+            && key.kind().isInteger()
+            && value.kind().compareTo(key.kind()) < 0;
+    return widened
+        || value.sameKind(key)
+        || (isPlainText(value) && isPlainText(key) && haveSameEquality(value, key));
+  }
+
+  /// Not char(n), which is compared without its padding.
+  public static boolean isPlainText(SqlType type) {
+    return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
+  }
+
+  /// Under all deterministic collations the same strings are equal.
+  public static boolean haveSameEquality(SqlType one, SqlType other) {
+    return Objects.equals(one.collation(), other.collation())
+        || (KeyCodec.isExact(one) && KeyCodec.isExact(other));
   }
 }

@@ -5,9 +5,11 @@ import io.massifdb.catalog.layout.InvertedLayout;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.inverted.TermScheme;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.access.AccessPaths.Read;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.index.IndexExpressions;
+import io.massifdb.planner.index.TableRead;
+import io.massifdb.planner.piece.FirstRows;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Nearest;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -32,7 +34,11 @@ final class NearestPaths {
   /// @param read whose output has the columns of the order
   /// @param rows that pass its conditions
   static @Nullable PhysicalPlan plan(
-      Read read, FirstRows first, double rows, double costMax, CardinalityEstimator estimator) {
+      TableRead read,
+      FirstRows first,
+      double rows,
+      double costMax,
+      CardinalityEstimator estimator) {
     FirstRows.Key key = first.keys().getFirst();
     TermCondition.Match match =
         key.descending() || key.nullsFirst() ? null : match(read, key.value());
@@ -64,7 +70,7 @@ final class NearestPaths {
                 table, match, key.value(), InvertedPaths.names(read), found, nearest, null));
   }
 
-  private static TermCondition.@Nullable Match match(Read read, Expression distance) {
+  private static TermCondition.@Nullable Match match(TableRead read, Expression distance) {
     if (!(distance instanceof Expression.Call call) || call.arguments().size() != 2) {
       return null;
     }

@@ -5,6 +5,7 @@ import io.massifdb.expression.tree.Expression.Or;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.SpanTemplate;
+import io.massifdb.planner.scalar.Disjunctions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -7,8 +7,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
-import io.massifdb.planner.access.AccessPaths.Read;
-import io.massifdb.planner.join.LookupBuilder;
+import io.massifdb.planner.index.IndexExpressions;
+import io.massifdb.planner.index.TableRead;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
@@ -30,7 +30,8 @@ public final class TableReads {
   private TableReads() {}
 
   /// The rows come in the order of the index, or against it.
-  static PhysicalPlan by(Read read, IndexLayout index, SpanBuilder.Spans spans, boolean reverse) {
+  static PhysicalPlan by(
+      TableRead read, IndexLayout index, SpanBuilder.Spans spans, boolean reverse) {
     List<Expression> rest = new ArrayList<>(read.openOn(index));
     rest.removeIf(conjunct -> spans.used().contains(conjunct));
     // A scan would also lock the rows that a condition at the gateway then drops.
@@ -47,9 +48,9 @@ public final class TableReads {
   }
 
   /// Reads the table by what stands in for a scan of all of it. Rows are locked afterwards.
-  static PhysicalPlan through(Read read, Function<IndexScan, PhysicalPlan> substitute) {
+  static PhysicalPlan through(TableRead read, Function<IndexScan, PhysicalPlan> substitute) {
     boolean locks = read.locking().locks();
-    Read found = locks ? read.keysWhere(read.conjuncts()) : read;
+    TableRead found = locks ? read.keysWhere(read.conjuncts()) : read;
     PhysicalPlan whole =
         directRead(found, read.table().primary(), SpanTemplate.ALL, found.conjuncts(), false);
     PhysicalPlan plan =
@@ -64,7 +65,11 @@ public final class TableReads {
   }
 
   private static PhysicalPlan directRead(
-      Read read, IndexLayout index, SpanTemplate spans, List<Expression> rest, boolean reverse) {
+      TableRead read,
+      IndexLayout index,
+      SpanTemplate spans,
+      List<Expression> rest,
+      boolean reverse) {
     List<Expression> pushed = new ArrayList<>();
     List<Expression> kept = new ArrayList<>();
     boolean points = !reverse && index.unique() && spans.isPoints(index.keyColumns().size());
@@ -108,13 +113,17 @@ public final class TableReads {
   }
 
   private static PhysicalPlan lookupRead(
-      Read read, IndexLayout index, SpanTemplate spans, List<Expression> rest, boolean reverse) {
+      TableRead read,
+      IndexLayout index,
+      SpanTemplate spans,
+      List<Expression> rest,
+      boolean reverse) {
     TableLayout table = read.table();
     List<Expression> early = new ArrayList<>();
     List<Expression> late = new ArrayList<>();
     for (Expression conjunct : rest) {
       // A locked row is tested again, and a volatile call must be made once.
-      (AccessPaths.covers(table, index, conjunct) && !ExpressionTree.isVolatile(conjunct)
+      (IndexExpressions.covers(table, index, conjunct) && !ExpressionTree.isVolatile(conjunct)
               ? early
               : late)
           .add(conjunct);
@@ -125,11 +134,12 @@ public final class TableReads {
   /// The table's rows for the primary keys with which the input's rows begin, in their order.
   ///
   /// @param conjuncts those that the input has not tested
-  static PhysicalPlan rows(Read read, PhysicalPlan input, List<Expression> conjuncts) {
+  static PhysicalPlan rows(TableRead read, PhysicalPlan input, List<Expression> conjuncts) {
     return read.locking().locks() ? lockedRows(read, input) : plainRows(read, input, conjuncts);
   }
 
-  private static PhysicalPlan plainRows(Read read, PhysicalPlan input, List<Expression> conjuncts) {
+  private static PhysicalPlan plainRows(
+      TableRead read, PhysicalPlan input, List<Expression> conjuncts) {
     TableLayout table = read.table();
     List<Integer> keys = table.primary().keyOrdinals();
     LookupBuilder lookup =
@@ -138,7 +148,7 @@ public final class TableReads {
             JoinKind.INNER,
             table.primary(),
             columns(table, keys, keys),
-            new Read(table, read.output(), conjuncts, read.locking(), read.generated()));
+            new TableRead(table, read.output(), conjuncts, read.locking(), read.generated()));
     List<Expression> projections = new ArrayList<>();
     for (int ordinal : read.output()) {
       projections.add(new Column(lookup.place(ordinal), table.columns().get(ordinal).type()));
@@ -147,7 +157,7 @@ public final class TableReads {
   }
 
   /// A row may have changed between its entry and its lock: everything is tested again.
-  private static PhysicalPlan lockedRows(Read read, PhysicalPlan input) {
+  private static PhysicalPlan lockedRows(TableRead read, PhysicalPlan input) {
     TableLayout table = read.table();
     List<Integer> keys = table.primary().keyOrdinals();
     List<Expression> tested = read.testedOn(table.primary(), read.conjuncts());
@@ -184,7 +194,7 @@ public final class TableReads {
   }
 
   /// Reads an index, with conditions that can all be tested beside the data.
-  public static IndexScan scan(Read read, IndexLayout index, SpanTemplate spans) {
+  public static IndexScan scan(TableRead read, IndexLayout index, SpanTemplate spans) {
     Set<Integer> fetched = new LinkedHashSet<>(read.output());
     read.conjuncts().forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
     List<Integer> inner = List.copyOf(fetched);
@@ -204,7 +214,7 @@ public final class TableReads {
   }
 
   private static PhysicalPlan finish(
-      Read read, PhysicalPlan scan, List<Integer> delivered, List<Expression> kept) {
+      TableRead read, PhysicalPlan scan, List<Integer> delivered, List<Expression> kept) {
     if (kept.isEmpty()) {
       return scan;
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.AggregateCall;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -276,5 +277,11 @@ public final class Trees {
             && number.signum() >= 0
         ? number.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue()
         : -1;
+  }
+
+  /// Whether it is `min` or `max`, without FILTER.
+  public static boolean isExtreme(AggregateCall call) {
+    String name = call.getAggregation().getName();
+    return !call.hasFilter() && (name.equalsIgnoreCase("min") || name.equalsIgnoreCase("max"));
   }
 }

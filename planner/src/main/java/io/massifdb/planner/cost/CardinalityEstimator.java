@@ -9,7 +9,6 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.Statistics;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -32,7 +31,7 @@ import io.massifdb.planner.plan.PhysicalPlan.TopN;
 import io.massifdb.planner.plan.PhysicalPlan.Values;
 import io.massifdb.planner.plan.SpanTemplate;
 import io.massifdb.planner.statistics.ColumnStatistics;
-import io.massifdb.planner.translate.Piece;
+import io.massifdb.planner.statistics.Statistics;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -164,14 +163,12 @@ public final class CardinalityEstimator {
   }
 
   /// Share of the pairs of rows for which a condition over left and right columns is true.
-  public double pairShare(Piece left, Piece right, @Nullable Expression condition) {
-    int width = left.width();
+  public double pairShare(PhysicalPlan left, PhysicalPlan right, @Nullable Expression condition) {
+    int width = left.columns().size();
     return share(
         condition,
         column ->
-            column < width
-                ? origins.column(left.plan(), column)
-                : origins.column(right.plan(), column - width));
+            column < width ? origins.column(left, column) : origins.column(right, column - width));
   }
 
   private IntFunction<@Nullable ColumnStatistics> lookupColumns(KeyLookup lookup) {

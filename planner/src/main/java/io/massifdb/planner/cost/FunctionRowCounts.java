@@ -5,7 +5,7 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.translate.ConstantFolder;
+import io.massifdb.planner.scalar.ConstantFolder;
 import java.util.List;
 
 /// Estimates the rows of a function in FROM.

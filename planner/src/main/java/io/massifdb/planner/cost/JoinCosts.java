@@ -1,10 +1,8 @@
 package io.massifdb.planner.cost;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.planner.join.LookupTarget;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.SpanTemplate;
-import io.massifdb.planner.translate.Piece;
 
 /// What joins cost. The unit is one row that a scan reads and tests. Figures are ratios, rounded.
 public final class JoinCosts {
@@ -27,6 +25,10 @@ public final class JoinCosts {
   /// What one request costs beyond its rows.
   public static final double REQUEST = 200;
 
+  /// What a scan of a table costs beyond its rows when some of them are to be locked: it conflicts
+  /// with all who change others. Lookups are better then, however small the table is.
+  public static final double CONFLICT_COST = 50 * REQUEST;
+
   /// The first so many rows of a scan of a whole table count tenfold.
   private static final double CONFLICTING_ROWS = 1000;
 
@@ -46,16 +48,12 @@ public final class JoinCosts {
     return spans.isAll() && index.condition() < 0 ? 9 * Math.min(entries, CONFLICTING_ROWS) : 0;
   }
 
-  /// Reading a relation by itself.
-  public static double scan(Piece piece) {
-    LookupTarget target = piece.lookup();
-    if (target == null) {
-      return piece.rows();
-    }
-    double cost = target.scanCost();
+  /// Reading a table by itself.
+  ///
+  /// @param cost of the read, if all its rows cost the same
+  public static double scan(PhysicalPlan plan, double cost) {
     // A secondary index would be a second copy of the table in the row cache.
-    boolean readsTable =
-        piece.plan() instanceof PhysicalPlan.IndexScan scan && scan.index().primary();
+    boolean readsTable = plan instanceof PhysicalPlan.IndexScan scan && scan.index().primary();
     return readsTable && cost > LONG_SCAN_ROWS
         ? LONG_SCAN_ROWS + (cost - LONG_SCAN_ROWS) * LONG_SCAN_ROW
         : cost;

@@ -198,4 +198,11 @@ public final class PlanCosts {
   private static Cost share(Cost cost, double share) {
     return new Cost(cost.startup() * share, cost.total() * share);
   }
+
+  public static boolean readsByKey(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.Leaf
+        ? plan instanceof PhysicalPlan.PointGet
+        : !(plan instanceof PhysicalPlan.KeyLookup)
+            && Each.all(plan.children(), PlanCosts::readsByKey);
+  }
 }

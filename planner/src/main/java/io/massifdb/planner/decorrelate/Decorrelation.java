@@ -1,7 +1,6 @@
 package io.massifdb.planner.decorrelate;
 
 import io.massifdb.expression.collect.Each;
-import io.massifdb.planner.access.Extremes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.cost.PlanCosts;
@@ -102,7 +101,7 @@ final class Decorrelation {
   private @Nullable RelNode withTotal(Aggregate total) {
     Uncorrelated input = lifting.of(total.getInput());
     if (input == null
-        || (Each.all(total.getAggCallList(), Extremes::isExtreme) && hasFewShortRuns(runCost()))) {
+        || (Each.all(total.getAggCallList(), Trees::isExtreme) && hasFewShortRuns(runCost()))) {
       return null;
     }
     RelNode pairs =

@@ -1,11 +1,10 @@
 package io.massifdb.planner.decorrelate;
 
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.Hints;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
-import io.massifdb.planner.join.JoinTranslator;
-import io.massifdb.planner.translate.AggregateTranslator;
-import io.massifdb.planner.translate.RelTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -93,7 +92,7 @@ final class GroupedCorrelations {
     RelNode numbered = LogicalProject.create(left, List.of(), columns, names, Set.of());
     return inner
         .joinedTo(numbered, JoinRelType.LEFT, correlate.getCorrelationId())
-        .withHints(List.of(JoinTranslator.MAY_REPEAT));
+        .withHints(List.of(Hints.MAY_REPEAT));
   }
 
   private RelNode grouped(Aggregate aggregate, RelNode joined, RexInputRef mark) {
@@ -128,11 +127,7 @@ final class GroupedCorrelations {
     }
     RelNode input = LogicalProject.create(joined, List.of(), columns, names, Set.of());
     return LogicalAggregate.create(
-        input,
-        List.of(AggregateTranslator.LAST_KEY_DECIDES),
-        ImmutableBitSet.range(width + 1),
-        null,
-        calls);
+        input, List.of(Hints.LAST_KEY_DECIDES), ImmutableBitSet.range(width + 1), null, calls);
   }
 
   /// Calcite's SINGLE_VALUE takes no filter.

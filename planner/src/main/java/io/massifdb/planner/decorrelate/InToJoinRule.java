@@ -1,10 +1,9 @@
 package io.massifdb.planner.decorrelate;
 
 import io.massifdb.expression.collect.Each;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.rule.RewriteRule;
-import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.planner.translate.RelTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -42,7 +41,7 @@ public final class InToJoinRule extends RewriteRule<LogicalFilter> {
       return query.isA(SqlKind.IN)
           && query.operands.size() == 1
           && query.operands.getFirst() instanceof RexInputRef column
-          && RelTypes.toSqlType(column.getType()).equals(RelTranslator.types(query.rel).getFirst())
+          && RelTypes.toSqlType(column.getType()).equals(RelTypes.types(query.rel).getFirst())
           && Trees.variables(query.rel).isEmpty();
     }
     return (condition.isA(SqlKind.AND) || condition.isA(SqlKind.OR))

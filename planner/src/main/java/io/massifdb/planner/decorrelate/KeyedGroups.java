@@ -1,7 +1,7 @@
 package io.massifdb.planner.decorrelate;
 
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
-import io.massifdb.planner.translate.RelTypes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,10 +1,8 @@
 package io.massifdb.planner.distribute;
 
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.Technique;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.piece.FirstRows;
 import io.massifdb.planner.plan.Distribution;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OlderNodes;
@@ -16,6 +14,8 @@ import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.Shuffle;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
 import io.massifdb.planner.plan.PhysicalPlan.TopN;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 import org.jspecify.annotations.Nullable;
 
 /// Moves work from the gateway to the nodes of a large scan (ADR 0038):

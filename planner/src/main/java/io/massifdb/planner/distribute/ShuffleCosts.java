@@ -2,12 +2,12 @@ package io.massifdb.planner.distribute;
 
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.Technique;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 
 /// Whether a shuffle ends sooner than the same work at the gateway. It is always more work, which
 /// the machines of the cluster share; so it never pays among nodes that share one machine. The unit

@@ -11,8 +11,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.tree.Expression.Constant;
-import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.access.TableReads;
+import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.GeneratedValue;
 import io.massifdb.planner.plan.Locking;
@@ -25,6 +25,8 @@ import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
 import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.planner.plan.WriteDuties;
+import io.massifdb.planner.translate.ConflictRow;
+import io.massifdb.planner.translate.QueryPlanner;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement.ConflictClause;
@@ -52,7 +54,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan insert(BoundStatement.Insert statement) {
-    TableLayout table = IndexedLayouts.of(statement.table(), queries);
+    TableLayout table = IndexedLayouts.of(statement.table(), queries.definitions());
     PhysicalPlan input = queries.plan(statement.source());
     List<Expression> row = new ArrayList<>();
     for (TableColumn column : table.columns()) {
@@ -74,7 +76,7 @@ public final class DmlPlanner {
                 ? Set.of(Trigger.Event.INSERT)
                 : Set.of(Trigger.Event.INSERT, Trigger.Event.UPDATE),
             update == null ? List.of() : update.assignedColumnIds(),
-            queries);
+            queries.definitions());
     return new Insert(
         returning.columns(),
         input,
@@ -82,9 +84,9 @@ public final class DmlPlanner {
         row,
         checks(statement.table(), table, statement.newRow()),
         generated(statement.table(), table, statement.newRow(), null),
-        References.checks(statement.table(), table, queries, null),
+        References.checks(statement.table(), table, queries.definitions(), null),
         updates(statement.onConflict())
-            ? References.referenced(statement.table(), table, queries.catalog(), null)
+            ? References.referenced(statement.table(), table, queries.definitions().catalog(), null)
             : List.of(),
         conflict(statement.onConflict(), statement.table(), table),
         returning.expressions(),
@@ -92,7 +94,7 @@ public final class DmlPlanner {
   }
 
   public PhysicalPlan update(BoundStatement.Update statement) {
-    TableLayout table = IndexedLayouts.of(statement.table(), queries);
+    TableLayout table = IndexedLayouts.of(statement.table(), queries.definitions());
     int width = table.columns().size();
     PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     List<Expression> row = new ArrayList<>();
@@ -110,7 +112,7 @@ public final class DmlPlanner {
             table,
             Set.of(Trigger.Event.UPDATE),
             statement.assignedColumnIds(),
-            queries);
+            queries.definitions());
     List<Integer> changed = changed(statement.table(), statement.assignedColumnIds());
     return new Update(
         returning.columns(),
@@ -119,14 +121,14 @@ public final class DmlPlanner {
         row,
         checks(statement.table(), table, statement.newRow()),
         generated(statement.table(), table, statement.newRow(), changed),
-        References.checks(statement.table(), table, queries, changed),
-        References.referenced(statement.table(), table, queries.catalog(), changed),
+        References.checks(statement.table(), table, queries.definitions(), changed),
+        References.referenced(statement.table(), table, queries.definitions().catalog(), changed),
         returning.expressions(),
         duties);
   }
 
   public PhysicalPlan delete(BoundStatement.Delete statement) {
-    TableLayout table = IndexedLayouts.of(statement.table(), queries);
+    TableLayout table = IndexedLayouts.of(statement.table(), queries.definitions());
     PhysicalPlan input = oldRows(statement.query(), statement.table(), table);
     Returning returning =
         returning(
@@ -136,9 +138,14 @@ public final class DmlPlanner {
         returning.columns(),
         input,
         table,
-        References.referenced(statement.table(), table, queries.catalog(), null),
+        References.referenced(statement.table(), table, queries.definitions().catalog(), null),
         returning.expressions(),
-        Duties.of(statement.table(), table, Set.of(Trigger.Event.DELETE), List.of(), queries));
+        Duties.of(
+            statement.table(),
+            table,
+            Set.of(Trigger.Event.DELETE),
+            List.of(),
+            queries.definitions()));
   }
 
   /// ON CONFLICT shows RETURNING the row that it replaced behind the new one, for `xmax`.
@@ -227,7 +234,7 @@ public final class DmlPlanner {
     if (expressions == null) {
       return new Returning(List.of(), null);
     }
-    List<Expression> translated = queries.translate(expressions, columns);
+    List<Expression> translated = queries.definitions().translate(expressions, columns);
     List<OutputColumn> output = new ArrayList<>();
     for (int i = 0; i < translated.size(); i++) {
       Heading column = expressions.columns().get(i);
@@ -236,19 +243,11 @@ public final class DmlPlanner {
     return new Returning(output, translated);
   }
 
-  /// From a public column's number to its ordinal in the layout.
-  static IntUnaryOperator publicToLayout(
-      TableDescriptor descriptor, TableLayout table, int offset) {
-    List<Integer> ordinals =
-        descriptor.publicColumns().stream().map(column -> table.ordinal(column.id())).toList();
-    return column -> offset + ordinals.get(column);
-  }
-
-  /// As [#publicToLayout] for the row itself; behind its columns come those of joined tables, which
-  /// start at a place of their own.
+  /// As [IndexedLayouts#publicToLayout] for the row itself; behind its columns come those of joined
+  /// tables, which start at a place of their own.
   private static IntUnaryOperator returnedToLayout(
       TableDescriptor descriptor, TableLayout table, int joined) {
-    IntUnaryOperator own = publicToLayout(descriptor, table, 0);
+    IntUnaryOperator own = IndexedLayouts.publicToLayout(descriptor, table, 0);
     int width = descriptor.publicColumns().size();
     return column -> column < width ? own.applyAsInt(column) : joined + column - width;
   }
@@ -264,7 +263,7 @@ public final class DmlPlanner {
       TableDescriptor descriptor, TableLayout table, BoundStatement.NewRow row) {
     List<RowCheck> checks = new ArrayList<>();
     for (BoundStatement.Check check : row.checks()) {
-      checks.add(RowChecks.of(check, publicToLayout(descriptor, table, 0), queries));
+      checks.add(RowChecks.of(check, IndexedLayouts.publicToLayout(descriptor, table, 0), queries));
     }
     return checks;
   }
@@ -300,7 +299,10 @@ public final class DmlPlanner {
     List<GeneratedValue> values = new ArrayList<>();
     for (BoundStatement.Generated generated : row.generated()) {
       Expression value =
-          queries.translate(generated.value(), publicToLayout(descriptor, table, 0)).getFirst();
+          queries
+              .definitions()
+              .translate(generated.value(), IndexedLayouts.publicToLayout(descriptor, table, 0))
+              .getFirst();
       Immutability.require(value, generated.column());
       int id = generated.column().id();
       if (changed == null || changed.contains(id)) {
@@ -345,8 +347,8 @@ public final class DmlPlanner {
       ConflictUpdate update, TableDescriptor descriptor, TableLayout table) {
     int width = table.columns().size();
     int publicWidth = descriptor.publicColumns().size();
-    IntUnaryOperator existing = publicToLayout(descriptor, table, 0);
-    IntUnaryOperator excluded = publicToLayout(descriptor, table, width);
+    IntUnaryOperator existing = IndexedLayouts.publicToLayout(descriptor, table, 0);
+    IntUnaryOperator excluded = IndexedLayouts.publicToLayout(descriptor, table, width);
     IntUnaryOperator places =
         column ->
             column < publicWidth
@@ -357,7 +359,7 @@ public final class DmlPlanner {
       Project overRow = ConflictRow.beneath(project, places);
       return new Conflict.Query(ConflictQuery.of(update, overRow, table, queries));
     }
-    List<Expression> values = queries.translate(update.values(), places);
+    List<Expression> values = queries.definitions().translate(update.values(), places);
     List<Expression> row = new ArrayList<>();
     for (int i = 0; i < width; i++) {
       TableColumn column = table.columns().get(i);

@@ -9,10 +9,10 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.WriteDuties;
 import io.massifdb.planner.plan.WriteDuties.DeferrableKey;
 import io.massifdb.planner.plan.WriteDuties.PlannedTrigger;
+import io.massifdb.planner.rex.TableDefinitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -30,7 +30,7 @@ final class Duties {
       TableLayout layout,
       Set<Trigger.Event> events,
       List<Integer> assigned,
-      QueryPlanner queries) {
+      TableDefinitions definitions) {
     List<PlannedTrigger> triggers = new ArrayList<>();
     for (Trigger trigger : table.triggers().list()) {
       for (Trigger.Event event : trigger.events()) {
@@ -39,7 +39,7 @@ final class Duties {
             && !(table.isPartitioned() && trigger.forEachRow())
             && (event != Trigger.Event.UPDATE || watches(trigger, table, assigned))) {
           triggers.add(
-              new PlannedTrigger(trigger, event, condition(trigger, table, layout, queries)));
+              new PlannedTrigger(trigger, event, condition(trigger, table, layout, definitions)));
         }
       }
     }
@@ -86,15 +86,15 @@ final class Duties {
   }
 
   private static @Nullable Expression condition(
-      Trigger trigger, TableDescriptor table, TableLayout layout, QueryPlanner queries) {
+      Trigger trigger, TableDescriptor table, TableLayout layout, TableDefinitions definitions) {
     String sql = trigger.conditionSql();
     if (sql == null) {
       return null;
     }
     List<ColumnDescriptor> shown = table.publicColumns();
-    return queries
+    return definitions
         .translate(
-            queries.binder(table.databaseId()).triggerCondition(table, sql),
+            definitions.binder(table.databaseId()).triggerCondition(table, sql),
             column ->
                 column / shown.size() * layout.columns().size()
                     + layout.ordinal(shown.get(column % shown.size()).id()))

@@ -13,7 +13,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.partition.PartitionKeys;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -28,6 +28,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Update;
 import io.massifdb.planner.plan.ReferencedKey;
 import io.massifdb.planner.plan.RowCheck;
 import io.massifdb.planner.plan.WriteDuties;
+import io.massifdb.planner.translate.QueryPlanner;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.ArrayList;
@@ -65,13 +66,13 @@ final class LeafWrites {
     this.parent = parent;
     this.parentRow = outputs(parent);
     this.table = table;
-    this.layout = IndexedLayouts.ofLeaf(table, queries);
+    this.layout = IndexedLayouts.ofLeaf(table, queries.definitions());
     this.row = outputs(table);
     Function<String, Expression> above = PartitionKeys.columnsOf(parent.columns());
     this.fromParent = Each.map(table.columns(), it -> PartitionKeys.stored(table, it, above));
     Function<String, Expression> own = PartitionKeys.columnsOf(table.columns());
     this.toParent = Each.map(parent.columns(), it -> PartitionKeys.shown(it, table, own));
-    this.newRow = queries.binder(table.databaseId()).newRow(table);
+    this.newRow = queries.definitions().binder(table.databaseId()).newRow(table);
     this.assigned =
         PartitionTree.columnIds(
             parent, Each.filter(assigned, id -> !parent.column(id).hidden()), table);
@@ -103,8 +104,8 @@ final class LeafWrites {
             shifted(fromParent, row.size()),
             checks(whole.checks()),
             plans.generated(table, layout, newRow, changed),
-            References.checks(table, layout, queries, changed),
-            References.referenced(table, layout, queries.catalog(), changed),
+            References.checks(table, layout, queries.definitions(), changed),
+            References.referenced(table, layout, queries.definitions().catalog(), changed),
             concat(toParent, read(whole.input().columns(), 2 * row.size() + parentRow.size())),
             duties.only(it -> it.time() == Trigger.Time.AFTER));
     if (!moves) {
@@ -113,7 +114,7 @@ final class LeafWrites {
     // For the foreign keys to the whole table, a row that moves is updated, not deleted.
     List<Long> updated =
         Each.map(
-            References.referenced(parent, whole.table(), queries.catalog(), null),
+            References.referenced(parent, whole.table(), queries.definitions().catalog(), null),
             ReferencedKey::keyOid);
     return new PartitionTarget(
         layout,
@@ -128,9 +129,9 @@ final class LeafWrites {
   }
 
   private @Nullable String referencedAncestor() {
-    return PartitionTree.ancestors(queries.catalog(), table).stream()
+    return PartitionTree.ancestors(queries.definitions().catalog(), table).stream()
         .takeWhile(it -> it.id() != parent.id())
-        .filter(it -> !queries.catalog().referencing(it.id()).isEmpty())
+        .filter(it -> !queries.definitions().catalog().referencing(it.id()).isEmpty())
         .map(TableDescriptor::name)
         .findFirst()
         .orElse(null);
@@ -163,8 +164,10 @@ final class LeafWrites {
         fromParent,
         checks,
         plans.generated(table, layout, newRow, null),
-        References.checks(table, layout, queries, null),
-        updates ? References.referenced(table, layout, queries.catalog(), null) : List.of(),
+        References.checks(table, layout, queries.definitions(), null),
+        updates
+            ? References.referenced(table, layout, queries.definitions().catalog(), null)
+            : List.of(),
         conflict == null ? null : conflict(conflict),
         conflict == null ? toParent : concat(toParent, replaced()),
         duties);
@@ -172,7 +175,7 @@ final class LeafWrites {
 
   private boolean isClone(Trigger trigger) {
     return PartitionTree.original(
-            requireNonNull(PartitionTree.parent(queries.catalog(), table)), trigger)
+            requireNonNull(PartitionTree.parent(queries.definitions().catalog(), table)), trigger)
         .isPresent();
   }
 
@@ -202,7 +205,7 @@ final class LeafWrites {
         withOldRow(given, oldRow),
         layout,
         Each.filter(
-            References.referenced(table, layout, queries.catalog(), null),
+            References.referenced(table, layout, queries.definitions().catalog(), null),
             it -> !spared.contains(it.keyOid())),
         read(given, row.size()),
         duties(Set.of(Trigger.Event.DELETE)));
@@ -210,7 +213,8 @@ final class LeafWrites {
 
   /// Statement triggers fire only for the table that the statement names.
   private WriteDuties duties(Set<Trigger.Event> events) {
-    return Duties.of(table, layout, events, assigned, queries).only(Trigger::forEachRow);
+    return Duties.of(table, layout, events, assigned, queries.definitions())
+        .only(Trigger::forEachRow);
   }
 
   /// The leaf's form of the old row, which starts at a place of the given rows, and then those.
@@ -278,7 +282,8 @@ final class LeafWrites {
       return ofParent;
     }
     IndexDescriptor above =
-        arbiter(requireNonNull(PartitionTree.parent(queries.catalog(), below)), ofParent);
+        arbiter(
+            requireNonNull(PartitionTree.parent(queries.definitions().catalog(), below)), ofParent);
     return PartitionTree.part(below, above.oid())
         .orElseThrow(() ->
             new SqlException(

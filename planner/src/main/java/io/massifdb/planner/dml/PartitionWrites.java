@@ -8,13 +8,13 @@ import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.catalog.publication.ReplicaIdentity;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.partition.PartitionKeys;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PartitionTarget;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Mutation;
 import io.massifdb.planner.plan.Routing;
+import io.massifdb.planner.translate.QueryPlanner;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +37,8 @@ public final class PartitionWrites {
     }
     List<TableDescriptor> leaves = new ArrayList<>();
     Routing routing =
-        PartitionKeys.routing(table, PartitionKeys.columnsOf(table.columns()), leaves, queries);
+        PartitionKeys.routing(
+            table, PartitionKeys.columnsOf(table.columns()), leaves, queries.definitions());
     List<Integer> assigned = assigned(statement);
     boolean moves =
         assignsKey(routing, table, assigned)
@@ -55,7 +56,7 @@ public final class PartitionWrites {
         Each.any(targets, PartitionTarget::hasTriggers),
         targets,
         numbers,
-        identityErrors(statement, leaves, queries.catalog()));
+        identityErrors(statement, leaves, queries.definitions().catalog()));
   }
 
   private static Map<Long, Supplier<SqlException>> identityErrors(

@@ -15,11 +15,11 @@ import io.massifdb.expression.tree.Expression.Cast;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.PartitionedKey;
 import io.massifdb.planner.plan.ReferenceCheck;
 import io.massifdb.planner.plan.ReferencedKey;
-import io.massifdb.planner.translate.Calls;
+import io.massifdb.planner.rex.TableDefinitions;
+import io.massifdb.planner.scalar.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +39,12 @@ public final class References {
   static List<ReferenceCheck> checks(
       TableDescriptor table,
       TableLayout layout,
-      QueryPlanner queries,
+      TableDefinitions definitions,
       @Nullable List<Integer> changed) {
     if (table.triggers().foreignKeysDisabled()) {
       return List.of();
     }
-    CatalogSnapshot catalog = queries.catalog();
+    CatalogSnapshot catalog = definitions.catalog();
     List<ReferenceCheck> checks = new ArrayList<>();
     for (ForeignKey key : PartitionTree.foreignKeys(catalog, table)) {
       if (changed == null || key.columnIds().stream().anyMatch(changed::contains)) {
@@ -57,7 +57,7 @@ public final class References {
                     Each.map(key.columnIds(), layout::ordinal),
                     it -> layout.columns().get(it).type(),
                     parent,
-                    queries::partitionedKey))
+                    definitions::partitionedKey))
             .ifPresent(checks::add);
       }
     }

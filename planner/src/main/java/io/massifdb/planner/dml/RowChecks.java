@@ -7,9 +7,10 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.partition.PartitionConstraint;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.QueryPlanner;
+import io.massifdb.planner.algebra.RelTypes;
+import io.massifdb.planner.index.IndexedLayouts;
 import io.massifdb.planner.plan.RowCheck;
-import io.massifdb.planner.translate.RelTranslator;
+import io.massifdb.planner.translate.QueryPlanner;
 import io.massifdb.sqlfrontend.algebra.Scans;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
@@ -38,12 +39,13 @@ final class RowChecks {
       String name,
       CheckKind kind,
       QueryPlanner queries) {
-    String sql = PartitionConstraint.of(queries.catalog(), table);
+    String sql = PartitionConstraint.of(queries.definitions().catalog(), table);
     if (sql == null) {
       return List.of();
     }
     BoundStatement.RowExpressions condition =
         queries
+            .definitions()
             .binder(table.databaseId())
             .expression(
                 SqlParser.parseExpression(StoredText.resolved(sql)).node(),
@@ -53,7 +55,7 @@ final class RowChecks {
     return List.of(
         of(
             new BoundStatement.Check(name, kind, condition),
-            DmlPlanner.publicToLayout(table, layout, 0),
+            IndexedLayouts.publicToLayout(table, layout, 0),
             queries));
   }
 
@@ -63,7 +65,7 @@ final class RowChecks {
     if (!RexUtil.SubQueryFinder.containsSubQuery(values)) {
       return new RowCheck(
           check.name(),
-          queries.translate(check.condition(), places).getFirst(),
+          queries.definitions().translate(check.condition(), places).getFirst(),
           check.kind(),
           null);
     }
@@ -78,7 +80,7 @@ final class RowChecks {
         LogicalFilter.create(stored, fails, ImmutableSet.copyOf(values.getVariablesSet()));
     List<Expression> row = new ArrayList<>();
     List<Heading> columns = new ArrayList<>();
-    for (SqlType type : RelTranslator.types(stored)) {
+    for (SqlType type : RelTypes.types(stored)) {
       columns.add(new Heading(stored.getRowType().getFieldNames().get(row.size()), type, null));
       row.add(new Expression.Column(places.applyAsInt(row.size()), type));
     }

@@ -2,7 +2,7 @@ package io.massifdb.planner.join;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.translate.Piece;
+import io.massifdb.planner.piece.Piece;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -12,12 +12,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// What follows from the equalities between columns in the conditions of inner joins.
-final class Equivalences {
+public final class Equivalences {
   private Equivalences() {}
 
   /// `a = b AND b = 5` gives `a = 5 AND b = 5`. The equality of the columns says nothing more then,
   /// and would be counted twice in estimates.
-  static List<Expression> withImplied(List<Expression> conjuncts) {
+  public static List<Expression> withImplied(List<Expression> conjuncts) {
     List<Expression> all = new ArrayList<>(conjuncts);
     Set<Expression> known = new HashSet<>(conjuncts);
     Set<Expression> redundant = new HashSet<>();

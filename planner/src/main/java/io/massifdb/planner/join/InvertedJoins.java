@@ -7,12 +7,14 @@ import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.InvertedPaths;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.index.TableRead;
+import io.massifdb.planner.piece.LookupTarget;
+import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.plan.Conflict;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.translate.Piece;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +43,7 @@ final class InvertedJoins {
     if (target == null || kind == JoinKind.RIGHT || kind == JoinKind.FULL) {
       return null;
     }
-    AccessPaths.Read read = target.read();
+    TableRead read = target.read();
     if (!Each.any(read.table().secondaries(), index -> index.inverted() != null)) {
       return null;
     }

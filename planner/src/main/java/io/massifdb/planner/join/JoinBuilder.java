@@ -2,12 +2,14 @@ package io.massifdb.planner.join;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.Technique;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.cost.PlanCosts;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.LookupTarget;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
+import io.massifdb.planner.piece.RowOrders;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.OutputColumn;
@@ -15,10 +17,8 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.plan.PhysicalPlan.NestedLoopJoin;
 import io.massifdb.planner.plan.SortKey;
-import io.massifdb.planner.translate.Piece;
-import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.planner.translate.RowGoals;
-import io.massifdb.planner.translate.RowOrders;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the algorithm of one join of two pieces that count their columns alike.
-final class JoinBuilder {
+public final class JoinBuilder {
   /// The cost of a join that runs for each outer row grows with every error in their estimate, so
   /// it must promise to be so many times cheaper.
   private static final double GAIN_MIN = 2;
@@ -44,7 +44,7 @@ final class JoinBuilder {
   private final PlanCosts costs;
   private final ParameterizedJoins parameterized;
 
-  JoinBuilder(CardinalityEstimator estimator, PlannerSettings settings, RowGoals goals) {
+  public JoinBuilder(CardinalityEstimator estimator, PlannerSettings settings, RowGoals goals) {
     this.costs = goals.costs();
     this.parameterized = new ParameterizedJoins(goals);
     this.settings = settings;
@@ -62,7 +62,7 @@ final class JoinBuilder {
   }
 
   /// @param mayRepeat of a left join: outer rows may also come without a partner when they have one
-  Piece join(
+  public Piece join(
       JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean mayRepeat) {
     Conditions conditions = Conditions.of(conjuncts, left, right);
     Piece best = direct(kind, left, right, conditions, mayRepeat);
@@ -114,7 +114,7 @@ final class JoinBuilder {
     Arrays.fill(positions, Piece.ABSENT);
     List<Integer> keys = new ArrayList<>();
     for (int column :
-        RelTranslator.withColumns(
+        ExpressionTree.withColumns(
             new TreeSet<>(), Each.map(conditions.equalities(), Equality::right))) {
       positions[column] = keys.size();
       keys.add(right.position(column));
@@ -138,7 +138,7 @@ final class JoinBuilder {
   /// when there is none.
   ///
   /// @param leftRows how many it will probably take
-  @Nullable Piece streamed(
+  public @Nullable Piece streamed(
       JoinKind kind,
       Piece left,
       Piece right,
@@ -209,7 +209,8 @@ final class JoinBuilder {
   private double rows(JoinKind kind, Piece left, Piece right, Conditions conditions) {
     Expression rest = ExpressionTree.and(pairs(left, right).map(conditions.rest()));
     double share =
-        equalShare(left, right, conditions.equalities()) * estimator.pairShare(left, right, rest);
+        equalShare(left, right, conditions.equalities())
+            * estimator.pairShare(left.plan(), right.plan(), rest);
     List<Expression> keys = Each.map(conditions.equalities(), it -> right.map(it.right()));
     double partners = estimator.partners(kind, right.plan(), keys, right.rows());
     return CardinalityEstimator.joinRows(kind, left.rows(), partners, share);
@@ -257,7 +258,7 @@ final class JoinBuilder {
     double pairs =
         hashable ? JoinCosts.hash(left.rows(), right.rows(), 0) : left.rows() * right.rows();
     Piece found =
-        InvertedJoins.of(kind, left, right, conjuncts, JoinCosts.scan(right) + pairs, estimator);
+        InvertedJoins.of(kind, left, right, conjuncts, right.scanCost() + pairs, estimator);
     return found != null || kind != JoinKind.INNER
         ? found
         : InvertedJoins.of(
@@ -265,7 +266,7 @@ final class JoinBuilder {
             /* left= */ right,
             /* right= */ left,
             conjuncts,
-            JoinCosts.scan(left) + pairs,
+            left.scanCost() + pairs,
             estimator);
   }
 
@@ -441,7 +442,7 @@ final class JoinBuilder {
   }
 
   /// Output columns and positions of a join; the plan in it only bears the columns.
-  static Piece shape(JoinKind kind, Piece left, Piece right) {
+  public static Piece shape(JoinKind kind, Piece left, Piece right) {
     int[] positions = Arrays.copyOf(left.positions(), left.positions().length);
     List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
     if (kind.showsRight()) {
@@ -486,6 +487,6 @@ final class JoinBuilder {
   private boolean isWorthwhile(Piece left, Piece right, double rows, LookupPaths.Path path) {
     double lookups = JoinCosts.REQUEST + left.rows() * path.cost();
     return !settings.allows(Technique.HASH_JOIN)
-        || lookups < JoinCosts.scan(right) + JoinCosts.hash(left.rows(), right.rows(), rows);
+        || lookups < right.scanCost() + JoinCosts.hash(left.rows(), right.rows(), rows);
   }
 }

@@ -4,15 +4,14 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Call;
 import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
-import io.massifdb.planner.translate.Piece;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.SortedSet;
 
 /// Orders a set of inner joins. Up to a limit the cheapest tree is searched ([JoinSearch]). Above
 /// it the order is found greedily: always the two connected pieces whose join is estimated smallest
@@ -24,7 +23,7 @@ public final class JoinOrder {
   private final int searchMax;
 
   /// @param searchMax the largest number of relations whose tree is searched
-  JoinOrder(JoinBuilder builder, CardinalityEstimator estimator, int searchMax) {
+  public JoinOrder(JoinBuilder builder, CardinalityEstimator estimator, int searchMax) {
     this.builder = builder;
     this.estimator = estimator;
     this.searchMax = Math.min(searchMax, 12);
@@ -32,7 +31,7 @@ public final class JoinOrder {
 
   /// @param leaves pieces that count their columns alike, with their own conditions applied
   /// @param conjuncts conditions over several leaves
-  Piece order(List<Piece> leaves, List<Expression> conjuncts) {
+  public Piece order(List<Piece> leaves, List<Expression> conjuncts) {
     List<Expression> open = new ArrayList<>(conjuncts);
     Piece ordered =
         leaves.size() > 1 && leaves.size() <= searchMax
@@ -150,10 +149,5 @@ public final class JoinOrder {
       }
     }
     return found;
-  }
-
-  public static boolean touchesOnly(Expression conjunct, int from, int end) {
-    SortedSet<Integer> columns = ExpressionTree.columns(conjunct);
-    return !columns.isEmpty() && columns.first() >= from && columns.last() < end;
   }
 }

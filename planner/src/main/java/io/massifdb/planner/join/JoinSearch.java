@@ -1,6 +1,7 @@
 package io.massifdb.planner.join;
 
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.piece.LookupTarget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -53,7 +54,7 @@ final class JoinSearch {
     for (int set = 1; set < costs.length; set++) {
       rows[set] = graph.rows(set);
       if (Integer.bitCount(set) == 1) {
-        costs[set] = JoinCosts.scan(graph.piece(Integer.numberOfTrailingZeros(set)));
+        costs[set] = graph.piece(Integer.numberOfTrailingZeros(set)).scanCost();
         continue;
       }
       costs[set] = Double.POSITIVE_INFINITY;

@@ -3,13 +3,16 @@ package io.massifdb.planner.join;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.HashShards;
+import io.massifdb.planner.access.LookupBuilder;
+import io.massifdb.planner.index.IndexExpressions;
+import io.massifdb.planner.index.TableRead;
+import io.massifdb.planner.piece.LookupTarget;
+import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.translate.Piece;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -100,13 +103,13 @@ final class LookupJoins {
       List<Expression> keys,
       List<Expression> open,
       boolean mayRepeat) {
-    AccessPaths.Read read = target.read();
+    TableRead read = target.read();
     TableLayout table = read.table();
     IndexLayout index = path.index();
     List<Expression> early = new ArrayList<>();
     List<Expression> late = new ArrayList<>();
     for (Expression conjunct : read.conjuncts()) {
-      (AccessPaths.covers(table, index, conjunct) ? early : late).add(conjunct);
+      (IndexExpressions.covers(table, index, conjunct) ? early : late).add(conjunct);
     }
     boolean possible =
         kind == JoinKind.INNER
@@ -120,7 +123,7 @@ final class LookupJoins {
             kind,
             index,
             keys,
-            new AccessPaths.Read(
+            new TableRead(
                 table, table.primary().keyOrdinals(), early, Locking.NONE, read.generated()));
     LookupBuilder rows =
         new LookupBuilder(
@@ -128,7 +131,7 @@ final class LookupJoins {
             kind,
             table.primary(),
             entries.rowKeys(),
-            new AccessPaths.Read(table, read.output(), late, Locking.NONE, read.generated()));
+            new TableRead(table, read.output(), late, Locking.NONE, read.generated()));
     return joined(kind, left, target, rows, open, 1);
   }
 

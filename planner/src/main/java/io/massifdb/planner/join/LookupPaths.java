@@ -1,17 +1,19 @@
 package io.massifdb.planner.join;
 
 import io.massifdb.catalog.layout.IndexLayout;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Cast;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.HashShards;
+import io.massifdb.planner.access.KeyFacts;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
+import io.massifdb.planner.index.IndexExpressions;
+import io.massifdb.planner.index.TableRead;
+import io.massifdb.planner.piece.LookupTarget;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +45,7 @@ public final class LookupPaths {
   ///
   /// @param given whether the join gives a value for the column of the table with this ordinal
   @Nullable Path cheapest(LookupTarget target, IntPredicate given) {
-    AccessPaths.Read read = target.read();
+    TableRead read = target.read();
     Path best = path(target, read.table().primary(), given);
     for (IndexLayout index : read.table().secondaries()) {
       if (secondaries
@@ -64,15 +66,15 @@ public final class LookupPaths {
   static boolean isKey(Expression side, SqlType value, LookupTarget target, int ordinal) {
     return bare(side) instanceof Column column
         && Objects.equals(target.ordinals().get(column.index()), ordinal)
-        && isFormOf(value, column.type());
+        && KeyFacts.isFormOf(value, column.type());
   }
 
   /// Without a conversion between text types that keeps which values are equal.
-  static Expression bare(Expression side) {
+  public static Expression bare(Expression side) {
     return side instanceof Cast cast
             && cast.type().kind().isText()
-            && isPlainText(cast.operand().type())
-            && haveSameEquality(cast.type(), cast.operand().type())
+            && KeyFacts.isPlainText(cast.operand().type())
+            && KeyFacts.haveSameEquality(cast.type(), cast.operand().type())
         ? cast.operand()
         : side;
   }
@@ -102,28 +104,7 @@ public final class LookupPaths {
     return (value instanceof Expression.Constant
             || value instanceof Expression.Parameter
             || value instanceof Expression.Correlation)
-        && isFormOf(value.type(), key);
-  }
-
-  /// Under all deterministic collations the same strings are equal.
-  private static boolean haveSameEquality(SqlType one, SqlType other) {
-    return Objects.equals(one.collation(), other.collation())
-        || (KeyCodec.isExact(one) && KeyCodec.isExact(other));
-  }
-
-  /// Not char(n), which is compared without its padding.
-  private static boolean isPlainText(SqlType type) {
-    return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
-  }
-
-  public static boolean isFormOf(SqlType value, SqlType key) {
-    boolean widened =
-        value.kind().isInteger()
-            && key.kind().isInteger()
-            && value.kind().compareTo(key.kind()) < 0;
-    return widened
-        || value.sameKind(key)
-        || (isPlainText(value) && isPlainText(key) && haveSameEquality(value, key));
+        && KeyFacts.isFormOf(value.type(), key);
   }
 
   private @Nullable Path path(LookupTarget target, IndexLayout index, IntPredicate given) {
@@ -149,10 +130,11 @@ public final class LookupPaths {
   }
 
   private static boolean isCovering(LookupTarget target, IndexLayout index) {
-    AccessPaths.Read read = target.read();
+    TableRead read = target.read();
     return Each.all(
-            target.ordinals().values(), ordinal -> AccessPaths.covers(read.table(), index, ordinal))
+            target.ordinals().values(),
+            ordinal -> IndexExpressions.covers(read.table(), index, ordinal))
         && Each.all(
-            read.conjuncts(), conjunct -> AccessPaths.covers(read.table(), index, conjunct));
+            read.conjuncts(), conjunct -> IndexExpressions.covers(read.table(), index, conjunct));
   }
 }

@@ -5,21 +5,20 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.cost.PlanCosts;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.RowBounds;
-import io.massifdb.planner.translate.Piece;
-import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.planner.translate.RowGoals;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
 /// Plans inner joins for their first rows. One input leads in the wanted order, and the others are
 /// joined in ways that keep it, so that the plan can stop early.
-final class OrderedJoins {
+public final class OrderedJoins {
   /// Without an order every input could lead; in larger joins that search takes too long.
   private static final int UNORDERED_INPUTS_MAX = 8;
 
@@ -32,7 +31,7 @@ final class OrderedJoins {
 
   /// @param joining the conditions between inputs
   /// @param constant those that name no column
-  OrderedJoins(
+  public OrderedJoins(
       JoinBuilder builder,
       JoinOrder order,
       RowGoals.Choice choice,
@@ -47,7 +46,7 @@ final class OrderedJoins {
     this.constant = constant;
   }
 
-  Piece best(List<Piece> inputs) {
+  public Piece best(List<Piece> inputs) {
     for (int i = 0; i < inputs.size(); i++) {
       List<Piece> others = new ArrayList<>(inputs);
       Piece leader = others.remove(i);
@@ -63,7 +62,7 @@ final class OrderedJoins {
     return choice.best();
   }
 
-  static boolean isKeyOf(Expression key, Piece piece) {
+  public static boolean isKeyOf(Expression key, Piece piece) {
     return Equality.isOf(key, piece) && !ExpressionTree.isVolatile(key);
   }
 
@@ -121,7 +120,7 @@ final class OrderedJoins {
     Piece outer = joined(others, open);
     Piece candidates = builder.forEachRow(JoinKind.INNER, outer, leader, open, own.fromStart());
     if (candidates != null) {
-      choice.offerCandidates(RelTranslator.filtered(candidates, constant));
+      choice.offerCandidates(candidates.filtered(constant));
     }
   }
 
@@ -154,7 +153,7 @@ final class OrderedJoins {
           builder.streamed(JoinKind.INNER, joined, next, take(open, joined, next), false, wanted);
     }
     if (joined != null) {
-      choice.offer(RelTranslator.filtered(joined, constant), own.keys().size());
+      choice.offer(joined.filtered(constant), own.keys().size());
     }
   }
 

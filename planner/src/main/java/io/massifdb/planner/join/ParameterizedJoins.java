@@ -2,17 +2,18 @@ package io.massifdb.planner.join;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.Cost;
+import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.cost.PlanCosts;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.JoinInput;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
 import io.massifdb.planner.plan.PhysicalPlan;
-import io.massifdb.planner.translate.Leaves;
-import io.massifdb.planner.translate.Piece;
-import io.massifdb.planner.translate.RowGoals;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,8 @@ final class ParameterizedJoins {
   double wholeCost(Piece piece) {
     JoinInput input = piece.input();
     boolean conflicts =
-        input != null && !Leaves.readsByKey(piece.plan()) && Trees.locks(input.node());
-    return goals.costs().total(piece.plan()) + (conflicts ? Leaves.CONFLICT_COST : 0);
+        input != null && !PlanCosts.readsByKey(piece.plan()) && Trees.locks(input.node());
+    return goals.costs().total(piece.plan()) + (conflicts ? JoinCosts.CONFLICT_COST : 0);
   }
 
   /// Null when the inner side must not run several times, or the values do not narrow it down.

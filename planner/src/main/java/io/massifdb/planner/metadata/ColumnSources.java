@@ -1,8 +1,8 @@
 package io.massifdb.planner.metadata;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.planner.Statistics;
 import io.massifdb.planner.statistics.ColumnStatistics;
+import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;

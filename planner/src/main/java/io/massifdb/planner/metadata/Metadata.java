@@ -1,7 +1,7 @@
 package io.massifdb.planner.metadata;
 
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.Statistics;
+import io.massifdb.planner.statistics.Statistics;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.calcite.plan.RelOptCluster;

@@ -1,14 +1,14 @@
 package io.massifdb.planner.metadata;
 
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.planner.Statistics;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.JoinKind;
+import io.massifdb.planner.rex.RexTranslator;
+import io.massifdb.planner.scalar.ConstantFolder;
 import io.massifdb.planner.statistics.ColumnStatistics;
-import io.massifdb.planner.translate.ConstantFolder;
-import io.massifdb.planner.translate.RexTranslator;
+import io.massifdb.planner.statistics.Statistics;
 import java.util.List;
 import java.util.Objects;
 import org.apache.calcite.rel.RelNode;

@@ -2,13 +2,13 @@ package io.massifdb.planner.metadata;
 
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.Statistics;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.cost.Selectivity;
 import io.massifdb.planner.plan.ExpressionTree;
-import io.massifdb.planner.translate.ConstantFolder;
-import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.planner.translate.RexTranslator;
+import io.massifdb.planner.rex.RexTranslator;
+import io.massifdb.planner.scalar.ConstantFolder;
+import io.massifdb.planner.statistics.Statistics;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.plan.RelOptUtil;
@@ -29,7 +29,7 @@ final class Selectivities implements BuiltInMetadata.Selectivity.Handler {
   @Override
   public Double getSelectivity(RelNode node, RelMetadataQuery query, @Nullable RexNode condition) {
     RexTranslator rex = new RexTranslator(node.getCluster().getRexBuilder());
-    List<SqlType> types = RelTranslator.types(node);
+    List<SqlType> types = RelTypes.types(node);
     List<Expression> conjuncts = new ArrayList<>();
     for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
       if (!Trees.hasSubQuery(conjunct)) {

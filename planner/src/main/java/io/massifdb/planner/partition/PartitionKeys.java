@@ -11,9 +11,9 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.QueryPlanner;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Routing;
+import io.massifdb.planner.rex.TableDefinitions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +25,10 @@ public final class PartitionKeys {
 
   /// @param columns what a visible column is, by its name
   public static List<Expression> of(
-      TableDescriptor table, Function<String, Expression> columns, QueryPlanner queries) {
+      TableDescriptor table, Function<String, Expression> columns, TableDefinitions definitions) {
     return Each.map(
         table.partitioning().keyColumnIds(),
-        id -> value(table, table.column(id), columns, queries));
+        id -> value(table, table.column(id), columns, definitions));
   }
 
   /// Of a visible column, or of a hidden generated one.
@@ -36,14 +36,15 @@ public final class PartitionKeys {
       TableDescriptor table,
       ColumnDescriptor column,
       Function<String, Expression> columns,
-      QueryPlanner queries) {
+      TableDefinitions definitions) {
     if (!column.hidden()) {
       return columns.apply(column.name());
     }
     Expression own =
-        queries
+        definitions
             .translate(
-                queries.binder(table.databaseId()).generatedValue(table, column), place -> place)
+                definitions.binder(table.databaseId()).generatedValue(table, column),
+                place -> place)
             .getFirst();
     Expression bare =
         own instanceof Expression.Cast cast
@@ -64,25 +65,25 @@ public final class PartitionKeys {
       TableDescriptor table,
       Function<String, Expression> columns,
       List<TableDescriptor> leaves,
-      QueryPlanner queries) {
+      TableDefinitions definitions) {
     if (!table.isPartitioned()) {
       leaves.add(table);
       return new Routing.Target(leaves.size() - 1);
     }
-    TableLayout layout = queries.layout(table);
+    TableLayout layout = definitions.layout(table);
     return new Routing.Level(
         table.id(),
         layout.schemaName(),
         table.name(),
         PartitionScheme.of(table),
-        of(table, columns, queries),
+        of(table, columns, definitions),
         Each.map(
             table.partitioning().keyColumnIds(),
             id -> layout.columns().get(layout.ordinal(id)).name()),
         new ShownValues(table.id(), table.partitioning().keyColumnIds(), null),
         Each.map(
-            PartitionTree.children(queries.catalog(), table),
-            child -> routing(child, columns, leaves, queries)));
+            PartitionTree.children(definitions.catalog(), table),
+            child -> routing(child, columns, leaves, definitions)));
   }
 
   /// The columns of a row that has these, by name.

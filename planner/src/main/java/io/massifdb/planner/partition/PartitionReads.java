@@ -7,18 +7,17 @@ import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.QueryPlanner;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.access.KeyFacts;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PartitionChoice;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Pruning;
-import io.massifdb.planner.translate.Piece;
-import io.massifdb.planner.translate.RelTranslator;
-import io.massifdb.planner.translate.RowGoals;
+import io.massifdb.planner.rex.TableDefinitions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -36,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// The read of a partitioned table: a read of each leaf that its conditions leave, by the way that
 /// is best for that leaf.
 public final class PartitionReads {
-  private final QueryPlanner queries;
+  private final TableDefinitions definitions;
   private final RowGoals goals;
   private final TableDescriptor table;
   private final LeafReader reader;
@@ -55,9 +54,9 @@ public final class PartitionReads {
   private record Survivors(List<TableDescriptor> leaves, PartitionChoice choice) {}
 
   public PartitionReads(
-      QueryPlanner queries, RowGoals goals, TableDescriptor table, LeafReader reader) {
+      TableDefinitions definitions, RowGoals goals, TableDescriptor table, LeafReader reader) {
     this.goals = goals;
-    this.queries = queries;
+    this.definitions = definitions;
     this.table = table;
     this.reader = reader;
   }
@@ -75,7 +74,7 @@ public final class PartitionReads {
   public @Nullable Piece first(
       SortedSet<Integer> needed, List<Expression> conditions, Locking locking, FirstRows first) {
     Survivors survivors = survivors(conditions);
-    SortedSet<Integer> wide = RelTranslator.withColumns(needed, first.values());
+    SortedSet<Integer> wide = ExpressionTree.withColumns(needed, first.values());
     if (survivors.leaves.size() <= 1 || leavesOne(survivors.choice)) {
       return append(survivors, wide, conditions, locking, first);
     }
@@ -135,11 +134,11 @@ public final class PartitionReads {
   }
 
   private List<Expression> keysOf(TableDescriptor node) {
-    return PartitionKeys.of(node, PartitionKeys.columnsOf(table.publicColumns()), queries);
+    return PartitionKeys.of(node, PartitionKeys.columnsOf(table.publicColumns()), definitions);
   }
 
   private TableDescriptor child(PartitionScheme scheme, int number) {
-    return queries.catalog().table(scheme.partitions().get(number).tableId()).orElseThrow();
+    return definitions.catalog().table(scheme.partitions().get(number).tableId()).orElseThrow();
   }
 
   private PartitionChoice choice(
@@ -193,7 +192,7 @@ public final class PartitionReads {
       Piece piece =
           reader.read(
               leaf,
-              RelTranslator.withColumns(new TreeSet<>(), values),
+              ExpressionTree.withColumns(new TreeSet<>(), values),
               Each.map(conditions, below),
               locking,
               first == null ? null : first.map(below));

@@ -262,4 +262,18 @@ public final class ExpressionTree {
     }
     return true;
   }
+
+  public static SortedSet<Integer> withColumns(
+      SortedSet<Integer> needed, List<Expression> expressions) {
+    SortedSet<Integer> all = new TreeSet<>(needed);
+    for (Expression expression : expressions) {
+      addColumns(expression, all);
+    }
+    return all;
+  }
+
+  public static boolean touchesOnly(Expression conjunct, int from, int end) {
+    SortedSet<Integer> columns = columns(conjunct);
+    return !columns.isEmpty() && columns.first() >= from && columns.last() < end;
+  }
 }

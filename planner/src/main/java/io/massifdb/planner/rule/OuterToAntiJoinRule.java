@@ -1,9 +1,9 @@
 package io.massifdb.planner.rule;
 
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
-import io.massifdb.planner.translate.RelTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

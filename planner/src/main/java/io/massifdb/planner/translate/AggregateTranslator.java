@@ -10,15 +10,18 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.planner.access.Extremes;
-import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.algebra.Hints;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.GroupSizes;
-import io.massifdb.planner.decorrelate.SingleValue;
 import io.massifdb.planner.distribute.PartialAggregates;
-import io.massifdb.planner.join.JoinOrder;
+import io.massifdb.planner.piece.Computes;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
+import io.massifdb.planner.piece.RowOrders;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.GroupingMark;
@@ -26,6 +29,9 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.SortKey;
+import io.massifdb.planner.rex.Literals;
+import io.massifdb.planner.scalar.Calls;
+import io.massifdb.planner.scalar.SingleValue;
 import io.massifdb.sqlfrontend.algebra.AggregateOperator;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +51,6 @@ import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
-import org.apache.calcite.rel.hint.RelHint;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
@@ -60,10 +65,6 @@ public final class AggregateTranslator {
   /// Aggregates whose result has the order of their input.
   private static final Set<String> COLLECTING =
       Set.of("array_agg", "string_agg", "json_agg", "jsonb_agg");
-
-  /// On an aggregate whose last group column tells the groups apart, so that the others need not be
-  /// compared unless somebody wants them.
-  public static final RelHint LAST_KEY_DECIDES = RelHint.builder("LAST_KEY_DECIDES").build();
 
   /// Without ORDER BY any group column could lead; so many of them are tried.
   private static final int UNORDERED_KEYS_MAX = 3;
@@ -87,7 +88,7 @@ public final class AggregateTranslator {
       SortedSet<Integer> asked,
       List<Expression> conditions,
       @Nullable FirstRows first) {
-    SortedSet<Integer> needed = RelTranslator.withColumns(asked, conditions);
+    SortedSet<Integer> needed = ExpressionTree.withColumns(asked, conditions);
     if (changesNothing(aggregate)) {
       return ungrouped(groupColumns(aggregate), asked, conditions, first);
     }
@@ -125,7 +126,7 @@ public final class AggregateTranslator {
   /// The outer rows of a sub-query that has become a grouped left join; null for another form. They
   /// are the result if nobody reads the sub-query's values.
   private static @Nullable RelNode outerRows(Aggregate aggregate) {
-    return aggregate.getHints().contains(LAST_KEY_DECIDES)
+    return aggregate.getHints().contains(Hints.LAST_KEY_DECIDES)
             && aggregate.getInput() instanceof Project project
             && project.getInput() instanceof Join join
             && join.getJoinType() == JoinRelType.LEFT
@@ -151,7 +152,7 @@ public final class AggregateTranslator {
     if (!isDistinct(aggregate) || Each.any(conditions, ExpressionTree::isVolatile)) {
       return false;
     }
-    List<SqlType> types = RelTranslator.types(aggregate);
+    List<SqlType> types = RelTypes.types(aggregate);
     for (int key = 0; key < aggregate.getGroupCount(); key++) {
       boolean constant = isLiteral(aggregate.getInput(), aggregate.getGroupSet().nth(key));
       if (!constant && !FixedValues.isFixed(new Column(key, types.get(key)), conditions)) {
@@ -217,7 +218,7 @@ public final class AggregateTranslator {
       FirstRows order = first.prefix(key -> key instanceof Column it && keys.contains(it.index()));
       return order.keys().isEmpty() ? List.of() : List.of(order);
     }
-    List<SqlType> types = RelTranslator.types(aggregate);
+    List<SqlType> types = RelTypes.types(aggregate);
     return keys.stream()
         .filter(key -> KeyCodec.isSupported(types.get(key)) && KeyCodec.keepsOrder(types.get(key)))
         .limit(UNORDERED_KEYS_MAX)
@@ -323,8 +324,7 @@ public final class AggregateTranslator {
       rows *= sizes.share(condition);
     }
     return new Grouped(
-        new Piece(RelTranslator.filtered(all, having).plan(), positions, Math.max(1, rows)),
-        input.rows());
+        new Piece(all.filtered(having).plan(), positions, Math.max(1, rows)), input.rows());
   }
 
   private static boolean countsRows(Aggregate aggregate, int column) {
@@ -360,7 +360,7 @@ public final class AggregateTranslator {
     for (int key = 0; key < aggregate.getGroupCount(); key++) {
       all.add(key);
     }
-    if (!aggregate.getHints().contains(LAST_KEY_DECIDES)) {
+    if (!aggregate.getHints().contains(Hints.LAST_KEY_DECIDES)) {
       return all;
     }
     SortedSet<Integer> some = new TreeSet<>(needed.headSet(aggregate.getGroupCount()));
@@ -385,7 +385,7 @@ public final class AggregateTranslator {
   /// set.
   private static boolean isOfGroups(Aggregate aggregate, Expression condition) {
     return aggregate.getGroupSets().size() == 1
-        && JoinOrder.touchesOnly(condition, 0, aggregate.getGroupCount())
+        && ExpressionTree.touchesOnly(condition, 0, aggregate.getGroupCount())
         && !ExpressionTree.isVolatile(condition);
   }
 
@@ -440,7 +440,7 @@ public final class AggregateTranslator {
 
     int argument(int logical, SqlType wanted) {
       Expression column = new Column(piece.position(logical), type(logical));
-      Expression converted = RexTranslator.castTo(column, wanted);
+      Expression converted = Calls.castTo(column, wanted);
       if (converted.equals(column)) {
         return column(logical);
       }

@@ -2,15 +2,16 @@ package io.massifdb.planner.translate;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Leaks;
-import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.locking.LockPlacement;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import java.util.List;
 import java.util.SortedSet;
-import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the conditions that may leak above a [SecurityBarrier], and lets the others choose
@@ -28,8 +29,8 @@ public final class Barriers {
     List<Expression> kept = Each.filter(conditions, Barriers::mayLeak);
     List<Expression> pushed = Each.filter(conditions, it -> !mayLeak(it));
     SortedSet<Integer> carried =
-        RelTranslator.withColumns(
-            RelTranslator.withColumns(needed, kept), first == null ? List.of() : first.values());
+        ExpressionTree.withColumns(
+            ExpressionTree.withColumns(needed, kept), first == null ? List.of() : first.values());
     boolean locks = LockPlacement.holdsLock(barrier, false);
     if (kept.isEmpty()) {
       boolean orders = first != null && !Each.any(first.values(), Barriers::mayLeak);
@@ -45,7 +46,7 @@ public final class Barriers {
       return translator.lockedLate(barrier, needed, conditions, first);
     }
     Piece below = translator.translate(barrier.getInput(), carried, pushed);
-    Piece rows = RelTranslator.filtered(below, kept);
+    Piece rows = below.filtered(kept);
     if (first == null) {
       return rows;
     }
@@ -54,7 +55,7 @@ public final class Barriers {
     if (!order.keys().isEmpty() && choice.isOpen()) {
       FirstRows goal = choice.goalFor(order, below.rows());
       Piece ordered = translator.first(barrier.getInput(), carried, pushed, goal);
-      choice.offer(RelTranslator.filtered(ordered, kept), order.keys().size());
+      choice.offer(ordered.filtered(kept), order.keys().size());
     }
     return choice.best();
   }
@@ -73,15 +74,5 @@ public final class Barriers {
 
   private static boolean mayLeak(Expression condition) {
     return Leaks.mayLeak(condition, _ -> true);
-  }
-
-  /// An input of a join. A lookup tests the join's conditions among those of the table, so there is
-  /// none behind a barrier if one of them may leak.
-  public static Piece joined(Piece piece, RelNode input, List<Expression> conditions) {
-    boolean leaks =
-        piece.lookup() != null
-            && Trees.anyNode(input, SecurityBarrier.class::isInstance)
-            && Each.any(conditions, it -> Leaks.mayLeak(it, piece::has));
-    return leaks ? new Piece(piece.plan(), piece.positions(), piece.rows()) : piece;
   }
 }

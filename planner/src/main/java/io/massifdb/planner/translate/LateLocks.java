@@ -11,15 +11,17 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.locking.LockedRows;
 import io.massifdb.planner.locking.Pin;
 import io.massifdb.planner.partition.PartitionKeys;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.LockedTable;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.Retest;
+import io.massifdb.planner.scalar.Calls;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,7 +41,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
   Piece translate(
       SortedSet<Integer> needed, List<Expression> conditions, @Nullable FirstRows first) {
     SortedSet<Integer> shown =
-        RelTranslator.withColumns(needed, first == null ? List.of() : first.values());
+        ExpressionTree.withColumns(needed, first == null ? List.of() : first.values());
     PhysicalPlan.WithCtes retest = translator.retest(node.retest(), shown, conditions);
     SortedSet<Integer> carried = new TreeSet<>(shown);
     node.pins().forEach(pin -> fields(pin).forEach(it -> carried.add(pin.columns().get(it))));
@@ -136,7 +138,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
       TableDescriptor leaf,
       SortedSet<Integer> fields,
       Function<String, Expression> columns) {
-    IndexLayout index = leaves.layout(leaf).primary();
+    IndexLayout index = leaves.definitions().layout(leaf).primary();
     Function<String, Expression> own = PartitionKeys.columnsOf(leaf.publicColumns());
     List<Integer> stored = new ArrayList<>();
     List<Integer> ids = new ArrayList<>();
@@ -164,7 +166,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
 
   private List<TableDescriptor> stores(TableDescriptor table) {
     return table.isPartitioned()
-        ? PartitionTree.leaves(leaves.queries().catalog(), table)
+        ? PartitionTree.leaves(leaves.definitions().catalog(), table)
         : List.of(table);
   }
 

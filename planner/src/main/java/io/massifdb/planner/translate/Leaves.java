@@ -1,9 +1,6 @@
 package io.massifdb.planner.translate;
 
-import com.google.common.collect.MapMaker;
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -12,17 +9,19 @@ import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.ConditionOrder;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.QueryPlanner;
-import io.massifdb.planner.Technique;
 import io.massifdb.planner.access.AccessPaths;
-import io.massifdb.planner.access.FirstRows;
-import io.massifdb.planner.access.IndexExpressions;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
-import io.massifdb.planner.dml.IndexedLayouts;
-import io.massifdb.planner.join.LookupTarget;
+import io.massifdb.planner.cost.PlanCosts;
+import io.massifdb.planner.index.IndexExpressions;
+import io.massifdb.planner.index.IndexedLayouts;
+import io.massifdb.planner.index.TableRead;
 import io.massifdb.planner.partition.PartitionReads;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.LookupTarget;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
@@ -30,6 +29,11 @@ import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.FunctionScan;
 import io.massifdb.planner.plan.PhysicalPlan.StoredScan;
 import io.massifdb.planner.plan.PhysicalPlan.WorkingTable;
+import io.massifdb.planner.rex.RexTranslator;
+import io.massifdb.planner.rex.TableDefinitions;
+import io.massifdb.planner.scalar.Calls;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
@@ -44,8 +48,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentMap;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptTable;
 import org.apache.calcite.rel.core.TableFunctionScan;
@@ -56,31 +58,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Where rows come from: tables, tables of the catalogue, functions.
 public final class Leaves {
-  /// What a scan of a table costs beyond its rows when some of them are to be locked: it conflicts
-  /// with all who change others. Lookups are better then, however small the table is.
-  public static final double CONFLICT_COST = 50 * JoinCosts.REQUEST;
 
-  /// By the identity of descriptors, which never change. Plans share them, too.
-  private static final ConcurrentMap<TableDescriptor, TableLayout> LAYOUTS =
-      new MapMaker().weakKeys().makeMap();
-
-  private final CatalogSnapshot catalog;
   private final CardinalityEstimator estimator;
   private final AccessPaths accessPaths;
-  private final QueryPlanner queries;
+  private final TableDefinitions definitions;
   private final RowGoals goals;
 
-  private final Function<TableDescriptor, Map<Integer, Expression>> indexExpressions;
-
   public Leaves(
-      CatalogSnapshot catalog,
-      CardinalityEstimator estimator,
-      PlannerSettings settings,
-      Function<TableDescriptor, Map<Integer, Expression>> indexExpressions,
-      QueryPlanner queries) {
-    this.queries = queries;
-    this.indexExpressions = indexExpressions;
-    this.catalog = catalog;
+      TableDefinitions definitions, CardinalityEstimator estimator, PlannerSettings settings) {
+    this.definitions = definitions;
+
     this.estimator = estimator;
     this.goals = new RowGoals(estimator, settings.allows(Technique.ROW_GOAL));
     this.accessPaths = new AccessPaths(estimator, settings.allows(Technique.INDEX_SCAN));
@@ -90,25 +77,18 @@ public final class Leaves {
     RelOptTable table = scan.getTable();
 
     if (table.unwrap(TransientTable.class) != null) {
-      return RelTranslator.filtered(workingTable(scan), conditions);
+      return workingTable(scan).filtered(conditions);
     }
     StoredRows stored = table.unwrap(StoredRows.class);
     if (stored != null) {
-      return RelTranslator.filtered(
-          Piece.identity(new StoredScan(columns(scan), stored.name()), 100), conditions);
+      return Piece.identity(new StoredScan(columns(scan), stored.name()), 100).filtered(conditions);
     }
     SystemRelation system = table.unwrap(SystemRelation.class);
     if (system == null) {
       throw new AssertionError("neither a table nor a system table: " + table);
     }
     return SystemReads.of(
-        system, catalog, RelTranslator.withColumns(needed, conditions), conditions);
-  }
-
-  public TableLayout layout(TableDescriptor table) {
-    String schema = catalog.schema(table.schemaId()).map(SchemaDescriptor::name).orElse("");
-    TableLayout layout = LAYOUTS.computeIfAbsent(table, _ -> TableLayout.of(table, schema));
-    return layout.schemaName().equals(schema) ? layout : TableLayout.of(table, schema);
+        system, definitions.catalog(), ExpressionTree.withColumns(needed, conditions), conditions);
   }
 
   public static boolean isStored(TableScan scan) {
@@ -132,16 +112,9 @@ public final class Leaves {
     return rows != null
             && locking.locks()
             && Each.any(conditions, ExpressionTree::isVolatile)
-            && !readsByKey(rows.plan())
+            && !PlanCosts.readsByKey(rows.plan())
         ? null
         : rows;
-  }
-
-  public static boolean readsByKey(PhysicalPlan plan) {
-    return plan instanceof PhysicalPlan.Leaf
-        ? plan instanceof PhysicalPlan.PointGet
-        : !(plan instanceof PhysicalPlan.KeyLookup)
-            && Each.all(plan.children(), Leaves::readsByKey);
   }
 
   /// The rows of a table that the node right above locks.
@@ -168,7 +141,7 @@ public final class Leaves {
     }
     PartitionReads partitions =
         new PartitionReads(
-            queries,
+            definitions,
             goals,
             descriptor,
             (leaf, columns, tests, locks, some) ->
@@ -183,8 +156,8 @@ public final class Leaves {
     return goals;
   }
 
-  QueryPlanner queries() {
-    return queries;
+  TableDefinitions definitions() {
+    return definitions;
   }
 
   /// @param toBeLocked here or by a node above
@@ -195,14 +168,14 @@ public final class Leaves {
       Locking locking,
       @Nullable FirstRows first,
       boolean toBeLocked) {
-    TableLayout layout = layout(descriptor);
+    TableLayout layout = definitions.layout(descriptor);
     List<ColumnDescriptor> columns = descriptor.publicColumns();
     int[] ordinals = new int[columns.size()];
     Arrays.setAll(ordinals, i -> layout.ordinal(columns.get(i).id()));
     Map<Integer, Expression> generated =
         IndexExpressions.isNeeded(
                 descriptor, conditions.isEmpty() && first != null ? first.values() : conditions)
-            ? indexExpressions.apply(descriptor)
+            ? IndexExpressions.of(descriptor, definitions)
             : Map.of();
     List<Integer> output = Each.map(needed, column -> ordinals[column]);
     UnaryOperator<Expression> ofTable =
@@ -216,8 +189,8 @@ public final class Leaves {
                 ? conditions
                 : ConditionOrder.harmlessFirst(conditions),
             ofTable);
-    AccessPaths.Read read =
-        new AccessPaths.Read(
+    TableRead read =
+        new TableRead(
             layout,
             output,
             conjuncts,
@@ -236,7 +209,8 @@ public final class Leaves {
     }
     AccessPaths.Planned planned = accessPaths.plan(read);
     PhysicalPlan plan = planned.plan();
-    double conflicts = toBeLocked && !(plan instanceof PhysicalPlan.PointGet) ? CONFLICT_COST : 0;
+    double conflicts =
+        toBeLocked && !(plan instanceof PhysicalPlan.PointGet) ? JoinCosts.CONFLICT_COST : 0;
     SortedMap<Integer, Integer> shown = new TreeMap<>();
     needed.forEach(column -> shown.put(column, ordinals[column]));
     LookupTarget lookup =
@@ -257,7 +231,7 @@ public final class Leaves {
               table,
               table.column(layout.columns().get(index.condition()).id()),
               predicate,
-              catalog)) {
+              definitions.catalog())) {
         exact.add(index.condition());
       }
     }
@@ -269,7 +243,7 @@ public final class Leaves {
     TableFunctionOperator operator = (TableFunctionOperator) call.getOperator();
     ResolvedFunction resolved = operator.function();
     List<Expression> arguments = rex.translate(call.getOperands(), List.of());
-    List<SqlType> types = RelTranslator.types(scan);
+    List<SqlType> types = RelTypes.types(scan);
     List<OutputColumn> columns = new ArrayList<>();
     for (int i = 0; i < types.size(); i++) {
       columns.add(new OutputColumn(scan.getRowType().getFieldNames().get(i), types.get(i)));
@@ -300,7 +274,7 @@ public final class Leaves {
 
   private static List<OutputColumn> columns(TableScan scan) {
     List<OutputColumn> columns = new ArrayList<>();
-    List<SqlType> types = RelTranslator.types(scan);
+    List<SqlType> types = RelTypes.types(scan);
     for (int i = 0; i < types.size(); i++) {
       columns.add(new OutputColumn(scan.getRowType().getFieldNames().get(i), types.get(i)));
     }

@@ -6,6 +6,7 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.scalar.Calls;
 
 /// The offset of a frame by RANGE: the distance from a row's value to the last one of its frame.
 /// Both are computed for each row before the window, on a scale that has room for them.

@@ -11,23 +11,23 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.Technique;
-import io.massifdb.planner.access.Disjunctions;
-import io.massifdb.planner.access.FirstRows;
 import io.massifdb.planner.algebra.Gate;
 import io.massifdb.planner.algebra.Once;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.CardinalityEstimator;
-import io.massifdb.planner.cost.Selectivity;
 import io.massifdb.planner.distribute.Exchanges;
 import io.massifdb.planner.distribute.PartialAggregates;
-import io.massifdb.planner.dml.ConflictRow;
-import io.massifdb.planner.join.JoinTranslator;
-import io.massifdb.planner.join.LookupTarget;
 import io.massifdb.planner.locking.LockPlacement;
 import io.massifdb.planner.locking.LockedRows;
 import io.massifdb.planner.phase.Phases;
+import io.massifdb.planner.piece.Computes;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.JoinInput;
+import io.massifdb.planner.piece.LookupTarget;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
+import io.massifdb.planner.piece.SortPlans;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.JoinKind;
@@ -35,6 +35,14 @@ import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
+import io.massifdb.planner.rex.Literals;
+import io.massifdb.planner.rex.RexTranslator;
+import io.massifdb.planner.scalar.Calls;
+import io.massifdb.planner.scalar.ConstantFolder;
+import io.massifdb.planner.scalar.Disjunctions;
+import io.massifdb.planner.scalar.Inlining;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 import io.massifdb.sqlfrontend.algebra.SecurityBarrier;
 import io.massifdb.sqlfrontend.algebra.SharedScan;
 import java.util.ArrayList;
@@ -61,14 +69,13 @@ import org.apache.calcite.rel.core.TableFunctionScan;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.core.Values;
-import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /// From the logical algebra to physical plans, in one walk from the root. On the way down it
 /// carries the columns that are needed and the conditions that may be tested; each goes as far down
 /// as it can. On the way up come [Piece]s.
-public final class RelTranslator {
+final class RelTranslator implements JoinInput.Translator {
   private final RexTranslator rex;
   private final Leaves leaves;
   private final JoinTranslator joins;
@@ -107,7 +114,7 @@ public final class RelTranslator {
   /// is text for the client.
   public PhysicalPlan root(RelNode node, List<String> names) {
     List<Integer> all = all(node).subList(0, names.size());
-    List<SqlType> types = types(node);
+    List<SqlType> types = RelTypes.types(node);
     types.replaceAll(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type);
     PhysicalPlan plan =
         translate(rules.optimize(node, this::cost), new TreeSet<>(all), List.of())
@@ -125,7 +132,7 @@ public final class RelTranslator {
     if (scan == null) {
       Piece whole =
           translate(rules.optimize(rows, this::cost), new TreeSet<>(all(rows)), List.of())
-              .exactly(all(rows), rows.getRowType().getFieldNames(), types(rows));
+              .exactly(all(rows), rows.getRowType().getFieldNames(), RelTypes.types(rows));
       ctes.add(new PhysicalPlan.Cte(id, whole.plan()));
       scan =
           Piece.identity(
@@ -151,7 +158,7 @@ public final class RelTranslator {
     PhysicalPlan plan =
         new PhysicalPlan.Apply(
             input.plan().columns(),
-            filtered(row, conditions).plan(),
+            row.filtered(conditions).plan(),
             input.plan(),
             JoinKind.INNER,
             unread,
@@ -159,24 +166,13 @@ public final class RelTranslator {
     return new Piece(plan, input.positions(), input.rows());
   }
 
-  public static List<SqlType> types(RelNode node) {
-    List<SqlType> types = new ArrayList<>();
-    for (RelDataTypeField field : node.getRowType().getFieldList()) {
-      types.add(RelTypes.toSqlType(field.getType()));
-    }
-    return types;
-  }
-
   /// All columns of the node, in their order and under their names.
   ///
   /// @param first null = all rows, in any order
   public Piece complete(RelNode node, List<Expression> conditions, @Nullable FirstRows first) {
     List<Integer> all = all(node);
-    Piece piece =
-        first == null
-            ? translate(node, new TreeSet<>(all), conditions)
-            : first(node, new TreeSet<>(all), conditions, first);
-    return piece.exactly(all, node.getRowType().getFieldNames(), types(node));
+    Piece piece = translate(node, new TreeSet<>(all), conditions, first);
+    return piece.exactly(all, node.getRowType().getFieldNames(), RelTypes.types(node));
   }
 
   static List<Integer> all(RelNode node) {
@@ -200,30 +196,41 @@ public final class RelTranslator {
           new LateLocks(locked, this, leaves).translate(needed, conditions, null);
       case TableScan scan when Leaves.isStored(scan) -> table(scan, needed, conditions, null);
       case SecurityBarrier barrier -> Barriers.translate(barrier, needed, conditions, null, this);
-      case Gate gate -> filtered(gate(gate), conditions);
+      case Gate gate -> gate(gate).filtered(conditions);
       case Filter filter -> translate(filter.getInput(), needed, with(filter, conditions));
       case Project project -> project(project, needed, conditions, null);
       case TableScan scan -> leaves.scan(scan, needed, conditions);
       case Join join -> joins.join(join, needed, conditions, null);
       case Aggregate aggregate -> aggregates().translate(aggregate, needed, conditions, null);
       case org.apache.calcite.rel.core.Sort sort -> sort(sort, needed, conditions);
-      case Values values -> filtered(values(values), conditions);
+      case Values values -> values(values).filtered(conditions);
       case SharedScan scan ->
-          filtered(
-              statement.shared(scan.query().id(), scan.query().name(), scan.query().rows()),
-              conditions);
-      case Once once -> filtered(shared(once.cteId(), "sub-query", once.rows()), conditions);
-      case ConflictRow row -> filtered(row.piece(), conditions);
+          statement
+              .shared(scan.query().id(), scan.query().name(), scan.query().rows())
+              .filtered(conditions);
+      case Once once -> shared(once.cteId(), "sub-query", once.rows()).filtered(conditions);
+      case ConflictRow row -> row.piece().filtered(conditions);
       case SetOp operation -> new SetOperations(this, operation).translate(needed, conditions);
       case Correlate correlate -> joins.correlate(correlate, needed, conditions, null);
-      case TableFunctionScan scan -> filtered(leaves.function(scan, rex), conditions);
-      case Collect collect -> filtered(collect(collect), conditions);
-      case RepeatUnion repeat -> filtered(recursion(repeat), conditions);
+      case TableFunctionScan scan -> leaves.function(scan, rex).filtered(conditions);
+      case Collect collect -> collect(collect).filtered(conditions);
+      case RepeatUnion repeat -> recursion(repeat).filtered(conditions);
       case Spool spool -> translate(spool.getInput(), needed, conditions);
       default ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, node.getRelTypeName() + " is not supported");
     };
+  }
+
+  @Override
+  public Piece translate(
+      RelNode node,
+      SortedSet<Integer> needed,
+      List<Expression> conditions,
+      @Nullable FirstRows first) {
+    return first == null
+        ? translate(node, needed, conditions)
+        : first(node, needed, conditions, first);
   }
 
   /// As [#translate], but only the first rows, in their order.
@@ -232,7 +239,7 @@ public final class RelTranslator {
     if (excludeAll(conditions)) {
       return first.limited(nothing(node));
     }
-    SortedSet<Integer> wide = withColumns(needed, first.values());
+    SortedSet<Integer> wide = ExpressionTree.withColumns(needed, first.values());
     return switch (node) {
       case LockedRows locked ->
           new LateLocks(locked, this, leaves).translate(needed, conditions, first);
@@ -304,7 +311,7 @@ public final class RelTranslator {
             .exactly(
                 List.copyOf(needed),
                 Each.map(needed, node.getRowType().getFieldNames()::get),
-                Each.map(needed, types(node)::get));
+                Each.map(needed, RelTypes.types(node)::get));
     return new PhysicalPlan.WithCtes(own.ctes, row.plan());
   }
 
@@ -327,36 +334,16 @@ public final class RelTranslator {
 
   public static Piece nothing(RelNode node) {
     List<OutputColumn> columns = new ArrayList<>();
-    List<SqlType> types = types(node);
+    List<SqlType> types = RelTypes.types(node);
     for (int i = 0; i < types.size(); i++) {
       columns.add(new OutputColumn(node.getRowType().getFieldNames().get(i), types.get(i)));
     }
     return Piece.identity(new PhysicalPlan.Values(columns, List.of()), 1);
   }
 
-  public static SortedSet<Integer> withColumns(
-      SortedSet<Integer> needed, List<Expression> expressions) {
-    SortedSet<Integer> all = new TreeSet<>(needed);
-    for (Expression expression : expressions) {
-      ExpressionTree.addColumns(expression, all);
-    }
-    return all;
-  }
-
-  /// Tests conditions on top of a piece.
-  public static Piece filtered(Piece piece, List<Expression> conditions) {
-    Expression condition = ExpressionTree.and(piece.map(conditions));
-    if (condition == null) {
-      return piece;
-    }
-    PhysicalPlan plan = new Compute(piece.plan().columns(), piece.plan(), condition, null);
-    double rows = piece.rows() * Selectivity.blind(condition);
-    return new Piece(plan, piece.positions(), Math.max(1, rows));
-  }
-
   private List<Expression> with(Filter filter, List<Expression> conditions) {
     List<Expression> all = new ArrayList<>(conditions);
-    all.addAll(conjuncts(filter.getCondition(), types(filter.getInput())));
+    all.addAll(conjuncts(filter.getCondition(), RelTypes.types(filter.getInput())));
     return all;
   }
 
@@ -377,7 +364,7 @@ public final class RelTranslator {
               this,
               estimator,
               project,
-              first == null ? asked : withColumns(asked, first.values()),
+              first == null ? asked : ExpressionTree.withColumns(asked, first.values()),
               conditions)
           .translate(first);
     }
@@ -391,14 +378,15 @@ public final class RelTranslator {
       }
     }
     if (isVolatile && first != null && !first.keys().isEmpty()) {
-      return first.of(project(project, withColumns(needed, first.values()), conditions, null));
+      return first.of(
+          project(project, ExpressionTree.withColumns(needed, first.values()), conditions, null));
     }
     if (isVolatile && first != null && first.offset() != null) {
       return first.limited(project(project, needed, conditions, first.fromStart()));
     }
-    List<SqlType> inputTypes = types(project.getInput());
+    List<SqlType> inputTypes = RelTypes.types(project.getInput());
     List<@Nullable Expression> projections = new ArrayList<>();
-    SortedSet<Integer> wanted = withColumns(needed, conditions);
+    SortedSet<Integer> wanted = ExpressionTree.withColumns(needed, conditions);
     if (first != null) {
       wanted.addAll(first.columns());
     }
@@ -422,9 +410,10 @@ public final class RelTranslator {
       }
     }
     if (first != null && !(kept.isEmpty() && maySortBelow(first, projections))) {
-      return first.of(project(project, withColumns(needed, first.values()), conditions, null));
+      return first.of(
+          project(project, ExpressionTree.withColumns(needed, first.values()), conditions, null));
     }
-    SortedSet<Integer> carried = withColumns(needed, kept);
+    SortedSet<Integer> carried = ExpressionTree.withColumns(needed, kept);
     SortedSet<Integer> inputNeeded = new TreeSet<>();
     for (int column : carried) {
       ExpressionTree.addColumns(present(projections.get(column)), inputNeeded);
@@ -437,7 +426,7 @@ public final class RelTranslator {
                 inputNeeded,
                 pushed,
                 first.map(key -> inlined(key, projections)).withoutConstants());
-    return filtered(computed(project, carried, projections, input), kept);
+    return computed(project, carried, projections, input).filtered(kept);
   }
 
   private static boolean maySortBelow(FirstRows first, List<@Nullable Expression> projections) {
@@ -541,7 +530,7 @@ public final class RelTranslator {
     }
     List<String> names = repeat.getRowType().getFieldNames();
     List<Integer> all = all(repeat);
-    List<SqlType> types = types(repeat);
+    List<SqlType> types = RelTypes.types(repeat);
     Piece seed =
         translate(repeat.getSeedRel(), new TreeSet<>(all), List.of()).exactly(all, names, types);
     Piece step =
@@ -566,17 +555,18 @@ public final class RelTranslator {
     boolean limits = sort.fetch != null || sort.offset != null;
     List<Expression> above = limits ? conditions : volatileOf(conditions);
     List<Expression> pushed = limits ? List.of() : stableOf(conditions);
-    SortedSet<Integer> carried = withColumns(needed, above);
+    SortedSet<Integer> carried = ExpressionTree.withColumns(needed, above);
     Expression offset = sort.offset == null ? null : count(sort.offset);
     FirstRows first =
         new FirstRows(keys(sort), sort.fetch == null ? null : count(sort.fetch), offset);
     if (sort.fetch != null) {
-      return filtered(exchanged(first(sort.getInput(), carried, pushed, first)), above);
+      return exchanged(first(sort.getInput(), carried, pushed, first)).filtered(above);
     }
-    Piece input = translate(sort.getInput(), withColumns(carried, first.values()), pushed);
+    Piece input =
+        translate(sort.getInput(), ExpressionTree.withColumns(carried, first.values()), pushed);
     PhysicalPlan plan =
         SortPlans.create(input.plan(), first.map(input::map).sortKeys(), 0, null, offset);
-    return filtered(exchanged(new Piece(plan, input.positions(), input.rows())), above);
+    return exchanged(new Piece(plan, input.positions(), input.rows())).filtered(above);
   }
 
   Piece exchanged(Piece sorted) {
@@ -592,7 +582,7 @@ public final class RelTranslator {
   }
 
   private static List<FirstRows.Key> keys(org.apache.calcite.rel.core.Sort sort) {
-    List<SqlType> types = types(sort);
+    List<SqlType> types = RelTypes.types(sort);
     List<FirstRows.Key> keys = new ArrayList<>();
     for (RelFieldCollation key : sort.getCollation().getFieldCollations()) {
       boolean descending = key.getDirection().isDescending();
@@ -615,7 +605,7 @@ public final class RelTranslator {
   // ---- values
 
   private static Piece values(Values values) {
-    List<SqlType> types = types(values);
+    List<SqlType> types = RelTypes.types(values);
     List<OutputColumn> columns = new ArrayList<>();
     for (int i = 0; i < types.size(); i++) {
       columns.add(new OutputColumn(values.getRowType().getFieldNames().get(i), types.get(i)));
@@ -624,9 +614,7 @@ public final class RelTranslator {
     for (var tuple : values.getTuples()) {
       List<Expression> row = new ArrayList<>();
       for (int i = 0; i < tuple.size(); i++) {
-        row.add(
-            ConstantFolder.fold(
-                RexTranslator.castTo(Literals.constant(tuple.get(i)), types.get(i))));
+        row.add(ConstantFolder.fold(Calls.castTo(Literals.constant(tuple.get(i)), types.get(i))));
       }
       rows.add(row);
     }

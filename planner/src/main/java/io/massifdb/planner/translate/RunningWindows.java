@@ -2,7 +2,7 @@ package io.massifdb.planner.translate;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.piece.FirstRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -5,9 +5,12 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -35,7 +38,7 @@ record SetOperations(RelTranslator translator, SetOp operation) {
     // A volatile condition is tested once for each row of the result, not of the inputs.
     List<Expression> above = isUnionAll() ? List.of() : RelTranslator.volatileOf(conditions);
     List<Expression> pushed = isUnionAll() ? conditions : RelTranslator.stableOf(conditions);
-    return RelTranslator.filtered(combined(needed, pushed, null), above);
+    return combined(needed, pushed, null).filtered(above);
   }
 
   /// The first rows of a UNION ALL are among the first of each input.
@@ -66,8 +69,8 @@ record SetOperations(RelTranslator translator, SetOp operation) {
   }
 
   private boolean ordersAlike(RelNode input, FirstRows first) {
-    List<SqlType> own = RelTranslator.types(input);
-    List<SqlType> common = RelTranslator.types(operation);
+    List<SqlType> own = RelTypes.types(input);
+    List<SqlType> common = RelTypes.types(operation);
     return Each.all(
         first.columns(),
         it ->
@@ -101,7 +104,7 @@ record SetOperations(RelTranslator translator, SetOp operation) {
     boolean narrow = isUnionAll() && !needed.isEmpty();
     List<Integer> carried = narrow ? List.copyOf(needed) : RelTranslator.all(operation);
     List<String> names = Each.map(carried, i -> operation.getRowType().getFieldNames().get(i));
-    List<SqlType> all = RelTranslator.types(operation);
+    List<SqlType> all = RelTypes.types(operation);
     List<SqlType> types = Each.map(carried, all::get);
     List<PhysicalPlan> inputs = new ArrayList<>();
     double rows = 0;

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.SystemTableScan;
@@ -81,10 +82,7 @@ final class SystemReads {
         new SystemTableScan(columns, relation.schema(), relation.name(), List.copyOf(needed), best);
     Piece all = new Piece(scan, positions, best.rows());
     // The estimate of the scan already accounts for the condition on its key.
-    return new Piece(
-        RelTranslator.filtered(all, conditions).plan(),
-        positions,
-        RelTranslator.filtered(all, others).rows());
+    return new Piece(all.filtered(conditions).plan(), positions, all.filtered(others).rows());
   }
 
   private static SystemAccess access(@Nullable Lookup lookup, double rows) {

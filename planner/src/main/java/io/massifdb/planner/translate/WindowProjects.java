@@ -4,13 +4,19 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
 import io.massifdb.planner.cost.CardinalityEstimator;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
+import io.massifdb.planner.piece.RowGoals;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.SortKey;
+import io.massifdb.planner.rex.RexTranslator;
+import io.massifdb.planner.scalar.Calls;
+import io.massifdb.planner.scalar.ConstantFolder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +63,8 @@ final class WindowProjects {
     this.translator = translator;
     this.estimator = estimator;
     this.project = project;
-    this.types = RelTranslator.types(project.getInput());
-    this.carried = RelTranslator.withColumns(needed, conditions);
+    this.types = RelTypes.types(project.getInput());
+    this.carried = ExpressionTree.withColumns(needed, conditions);
     for (int column = 0; column < project.getProjects().size(); column++) {
       if (!(project.getProjects().get(column) instanceof RexInputRef)) {
         carried.add(column);
@@ -205,9 +211,7 @@ final class WindowProjects {
     for (RexNode node : project.getProjects()) {
       projections.add(ConstantFolder.fold(rex.translate(node.accept(replacement), extendedTypes)));
     }
-    Piece results =
-        RelTranslator.filtered(
-            RelTranslator.computed(project, carried, projections, extended), kept);
+    Piece results = RelTranslator.computed(project, carried, projections, extended).filtered(kept);
     Expression bound = boundOn("row_number");
     if (bound == null || !(extended.plan() instanceof PhysicalPlan.Window window)) {
       return results;

@@ -10,8 +10,11 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.planner.access.FirstRows;
+import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
+import io.massifdb.planner.piece.Computes;
+import io.massifdb.planner.piece.FirstRows;
+import io.massifdb.planner.piece.Piece;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -19,6 +22,8 @@ import io.massifdb.planner.plan.PhysicalPlan.Window;
 import io.massifdb.planner.plan.SortKey;
 import io.massifdb.planner.plan.WindowCall;
 import io.massifdb.planner.plan.WindowFrame;
+import io.massifdb.planner.rex.RexTranslator;
+import io.massifdb.planner.scalar.Calls;
 import io.massifdb.sqlfrontend.algebra.AggregateOperator;
 import io.massifdb.sqlfrontend.algebra.FrameEnd;
 import io.massifdb.sqlfrontend.algebra.Operators;
@@ -271,7 +276,7 @@ final class WindowTranslator {
   private static void convertShifted(String name, List<Expression> arguments, SqlType type) {
     if (name.equals("lag") || name.equals("lead")) {
       for (int i = 0; i < arguments.size(); i += 2) {
-        arguments.set(i, RexTranslator.castTo(arguments.get(i), type));
+        arguments.set(i, Calls.castTo(arguments.get(i), type));
       }
     }
   }

@@ -1,10 +1,10 @@
 package io.massifdb.planner.scripts;
 
 import io.massifdb.planner.Planner;
-import io.massifdb.planner.PlannerSettings;
-import io.massifdb.planner.Technique;
 import io.massifdb.planner.explain.Explanation;
 import io.massifdb.planner.plan.PhysicalPlan;
+import io.massifdb.planner.settings.PlannerSettings;
+import io.massifdb.planner.settings.Technique;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.testkit.script.Directive;

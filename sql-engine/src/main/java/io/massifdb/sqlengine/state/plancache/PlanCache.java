@@ -8,7 +8,7 @@ import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.ResultSink.Column;
-import io.massifdb.planner.PlannerSettings;
+import io.massifdb.planner.settings.PlannerSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

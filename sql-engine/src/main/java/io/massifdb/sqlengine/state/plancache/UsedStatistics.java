@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.state.plancache;
 
-import io.massifdb.planner.Statistics;
+import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.planner.statistics.TableStatistics;
 import java.util.HashMap;
 import java.util.Map;

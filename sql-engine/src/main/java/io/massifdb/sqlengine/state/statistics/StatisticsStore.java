@@ -5,7 +5,7 @@ import io.massifdb.ddl.store.StatisticsKeys;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.planner.Statistics;
+import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.planner.statistics.StatisticsCodec;
 import io.massifdb.planner.statistics.TableStatistics;
 import java.util.List;

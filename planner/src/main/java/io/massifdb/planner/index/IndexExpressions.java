@@ -1,0 +1,148 @@
+package io.massifdb.planner.index;
+
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.HashSharding;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableColumn;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Expression.Cast;
+import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.rex.TableDefinitions;
+import io.massifdb.sqlfrontend.bind.Binder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Expressions that indexes hold: a hidden column stands for each. A condition that has such an
+/// expression in it can read the column instead, and so find the index.
+public final class IndexExpressions {
+  private IndexExpressions() {}
+
+  /// Whether it is worth while to bind a table's index expressions.
+  public static boolean isNeeded(TableDescriptor table, List<Expression> conditions) {
+    return conditions.isEmpty()
+        ? Each.any(
+            table.publicIndexes(),
+            index -> HashSharding.isSharded(table, index) || index.method() != null)
+        : Each.any(table.columns(), ColumnDescriptor::isExpression);
+  }
+
+  /// By the ordinal of their column, over the table row. Only those of public indexes: of others
+  /// the column may not be filled yet.
+  public static Map<Integer, Expression> of(TableDescriptor table, TableDefinitions definitions) {
+    List<ColumnDescriptor> columns =
+        Each.filter(
+            table.columns(),
+            column ->
+                column.isExpression()
+                    && Each.any(table.publicIndexes(), index -> uses(index, column.id())));
+    if (columns.isEmpty()) {
+      return Map.of();
+    }
+    TableLayout layout = definitions.layout(table);
+    List<Integer> ordinals = Each.map(table.publicColumns(), column -> layout.ordinal(column.id()));
+    Binder binder = definitions.binder(table.databaseId());
+    Map<Integer, Expression> expressions = new LinkedHashMap<>();
+    for (ColumnDescriptor column : columns) {
+      Expression value =
+          definitions.translate(binder.generatedValue(table, column), ordinals::get).getFirst();
+      expressions.put(layout.ordinal(column.id()), bare(value));
+    }
+    return expressions;
+  }
+
+  /// Whether a row is sure to give the same value again, provided that no routine was inlined. What
+  /// a range can compute depends on neither session nor catalog, except that the labels of an enum
+  /// can be renamed.
+  public static boolean isRepeatable(Expression value) {
+    return ExpressionTree.isPushable(value)
+        && !ExpressionTree.any(value, IndexExpressions::mayChange);
+  }
+
+  private static boolean mayChange(Expression node) {
+    return (node instanceof Expression.Call call
+            && (call.function().isStable() || call.function().isGatewayOnly()))
+        || (node.type().kind() != TypeKind.BOOLEAN
+            && Each.any(node.children(), it -> it.type().kind() == TypeKind.ENUM));
+  }
+
+  private static boolean uses(IndexDescriptor index, int columnId) {
+    return index.columnIds().contains(columnId) || index.conditionColumnId() == columnId;
+  }
+
+  /// Without the conversion to the column's type, which is the expression's.
+  private static Expression bare(Expression value) {
+    return value instanceof Cast(Expression operand, var type, boolean explicit)
+            && !explicit
+            && operand.type().sameKind(type)
+        ? operand
+        : value;
+  }
+
+  /// Puts columns for the expressions that are keys of indexes. What only a partial index's
+  /// predicate says stays as it is, since other indexes may use its parts.
+  public static Expression replace(
+      Expression condition, TableLayout layout, Map<Integer, Expression> expressions) {
+    if (expressions.isEmpty()) {
+      return condition;
+    }
+    return ExpressionTree.transform(
+        condition,
+        part -> {
+          for (Map.Entry<Integer, Expression> known : expressions.entrySet()) {
+            if (!isKey(layout, known.getKey())) {
+              continue;
+            }
+            TableColumn column = layout.columns().get(known.getKey());
+            if (part.equals(known.getValue())
+                && !(part instanceof Column)
+                && ExpressionTree.hasColumns(part)) {
+              return new Column(known.getKey(), column.type());
+            }
+          }
+          return part;
+        });
+  }
+
+  /// Undoes [#replace] for the columns that a read of this index cannot deliver.
+  public static Expression restore(Expression value, TableRead read, IndexLayout index) {
+    if (read.generated().isEmpty()) {
+      return value;
+    }
+    return ExpressionTree.transform(
+        value,
+        part ->
+            part instanceof Column column && !delivers(read.table(), index, column.index())
+                ? read.generated().getOrDefault(column.index(), part)
+                : part);
+  }
+
+  /// Where rows store an expression, those outside the predicates of its indexes lack the value.
+  private static boolean delivers(TableLayout layout, IndexLayout index, int ordinal) {
+    return covers(layout, index, ordinal)
+        && (!index.primary()
+            || Each.any(layout.secondaries(), it -> it.condition() < 0 && it.hasKeyFrom(ordinal)));
+  }
+
+  private static boolean isKey(TableLayout layout, int ordinal) {
+    return Each.any(
+        layout.secondaries(), index -> index.state().isPublic() && index.hasKeyFrom(ordinal));
+  }
+
+  public static boolean covers(TableLayout table, IndexLayout index, int ordinal) {
+    return index.covers(table.columns().get(ordinal).id());
+  }
+
+  /// Whether an entry is enough to test a condition over the ordinals.
+  public static boolean covers(TableLayout table, IndexLayout index, Expression conjunct) {
+    return !ExpressionTree.any(
+        conjunct,
+        node -> node instanceof Expression.Column column && !covers(table, index, column.index()));
+  }
+}
