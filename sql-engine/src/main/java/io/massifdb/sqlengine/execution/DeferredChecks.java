@@ -50,7 +50,7 @@ public final class DeferredChecks {
     DeferredReferences deferred = transaction.deferredReferences();
     if (!deferred.triggers().isEmpty()) {
       deferred.triggers().fire(it -> isDue.test(it.oid()), statements.triggers()::callDeferred);
-      if (!transaction.hasSavepoints()) {
+      if (transaction.savepoints().isEmpty()) {
         deferred.triggers().releaseIfDone();
       }
     }
@@ -74,7 +74,7 @@ public final class DeferredChecks {
     new DeferredParents(transaction, transaction.catalog(), statements.evaluation())
         .narrow(keys, actions::check);
     // A rollback to a savepoint may take back the rows that made the check pass.
-    if (!transaction.hasSavepoints()) {
+    if (transaction.savepoints().isEmpty()) {
       transaction.deferredReferences().keys().remove(keys);
       keys.close();
     }

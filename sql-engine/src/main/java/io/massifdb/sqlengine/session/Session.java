@@ -272,7 +272,7 @@ public final class Session implements SessionPort {
     resources.sequences().statementEnded();
     boolean block = transaction.inBlock();
     transaction.fail();
-    if (!block || !transaction.hasSavepoints()) {
+    if (!block || transaction.savepoints().isEmpty()) {
       portals.closeUnheld();
     }
     activity.rests(transaction.protocolStatus());

@@ -28,6 +28,7 @@ import io.massifdb.sqlengine.session.protocol.ExtendedQueries;
 import io.massifdb.sqlengine.session.protocol.SimpleQueries;
 import io.massifdb.sqlengine.session.resources.SessionResources;
 import io.massifdb.sqlengine.session.services.SqlServices;
+import io.massifdb.sqlengine.state.activity.ShownActivity;
 import io.massifdb.sqlengine.state.authorization.ErrorDetails;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
@@ -80,10 +81,17 @@ final class SessionWiring {
   final ExtendedQueries extended;
   final StatementLifecycle lifecycle;
   private final SessionCommit commit;
+  private final SqlServices services;
+  private final MessageWriter writer;
+  private final SessionContext session;
+  private final SessionTransaction transaction;
+  private final PlanExecutor executor;
 
   SessionWiring(SqlServices services, MessageWriter writer, int processId, SessionOpening opening) {
-    SessionContext session = opening.context();
-    SessionTransaction transaction = opening.transaction();
+    this.services = services;
+    this.writer = writer;
+    session = opening.context();
+    transaction = opening.transaction();
     SessionSettings settings = session.settings();
     Interruption interruption = session.interruption();
     long databaseId = session.databaseId();
@@ -111,78 +119,10 @@ final class SessionWiring {
     resources =
         new SessionResources(
             session, services, writer, transaction, processId, round, statements, portals);
-    var watch =
-        new StatementWatch(
-            session.statement(),
-            new StatementListeners(
-                services.catalog(),
-                services.metrics(),
-                services.telemetry(),
-                session,
-                transaction,
-                resources.statistics(),
-                processId),
-            writer,
-            services.clock());
-    attempts.onRetry(watch::retried);
-    lifecycle =
-        new StatementLifecycle(
-            resources.sequences(),
-            services.catalog(),
-            services.clock(),
-            writer,
-            transaction,
-            interruption,
-            attempts,
-            opening.activity(),
-            timeouts,
-            resources.tokens(),
-            round,
-            watch);
-
-    transaction
-        .locks()
-        .client()
-        .connect(
-            databaseId,
-            interruption,
-            () -> {
-              var _ = services.backends().local().terminate(processId);
-            },
-            lifecycle::showWait,
-            services.clock());
+    lifecycle = lifecycle(processId, opening.activity());
 
     // Queries and DML.
-    var executor =
-        new PlanExecutor(
-            session,
-            services.catalog(),
-            services.history(),
-            services.planner(),
-            services.rowIds(),
-            services.memory(),
-            services.flows(),
-            services.settings(),
-            transaction,
-            resources,
-            new SessionPlans(
-                session,
-                services.planner(),
-                services.plans(),
-                services.flows(),
-                services.settings(),
-                services.clock(),
-                transaction,
-                resources::evaluation),
-            new BulkLoads(
-                session,
-                services.transactions(),
-                services.catalog(),
-                services.ranges(),
-                services.spill(),
-                services.settings(),
-                transaction),
-            new StatementRetries(transaction, attempts));
+    executor = executor();
     resources.routines().spoolBy(executor::spool);
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =
@@ -219,34 +159,7 @@ final class SessionWiring {
             services.version(),
             transaction,
             executor.own());
-    var journal = new DdlJournal(transaction, executor, services.spill(), writer);
-    var ddl =
-        new DdlRunner(
-            session,
-            services.catalog(),
-            services.backups(),
-            services.planner(),
-            services.ranges(),
-            services.version(),
-            services.settings(),
-            writer,
-            transaction,
-            attempts,
-            executor,
-            contexts,
-            new DdlDispatcher(
-                transaction, executor, services.ranges(), services.version(), services.random()),
-            journal,
-            new DdlRows(
-                services.catalog(),
-                services.planner(),
-                services.version(),
-                transaction,
-                executor,
-                contexts,
-                journal),
-            new DatabaseUse(services.backends(), services.clock(), interruption::check),
-            new LargeObjectOwners(services.history(), services.settings(), transaction));
+    var ddl = ddlRunner(contexts);
     var deferred = new DeferredChecks(executor.own(), transaction, session);
     temporary =
         new TemporaryTables(
@@ -318,31 +231,7 @@ final class SessionWiring {
                 executor,
                 portalRunner),
             cursors,
-            new MaintenanceCommands(
-                () ->
-                    new AnalyzeCommand(
-                        session,
-                        services.planner(),
-                        services.statistics(),
-                        services.sampler(),
-                        services.usage(),
-                        transaction),
-                check ->
-                    new CheckTableCommand(
-                        session,
-                        services.transactions(),
-                        services.planner(),
-                        services.plans(),
-                        services.rowIds(),
-                        services.spill(),
-                        transaction,
-                        attempts,
-                        executor,
-                        check),
-                writer,
-                rows,
-                transaction,
-                contexts),
+            maintenance(rows, contexts),
             new ExplainCommand(
                 services.planner(),
                 services.clock(),
@@ -420,6 +309,140 @@ final class SessionWiring {
             statements,
             portals,
             resources.state());
+  }
+
+  private StatementLifecycle lifecycle(int processId, ShownActivity activity) {
+    var watch =
+        new StatementWatch(
+            session.statement(),
+            new StatementListeners(
+                services.catalog(),
+                services.metrics(),
+                services.telemetry(),
+                session,
+                transaction,
+                resources.statistics(),
+                processId),
+            writer,
+            services.clock());
+    attempts.onRetry(watch::retried);
+    var built =
+        new StatementLifecycle(
+            resources.sequences(),
+            services.catalog(),
+            services.clock(),
+            writer,
+            transaction,
+            session.interruption(),
+            attempts,
+            activity,
+            timeouts,
+            resources.tokens(),
+            round,
+            watch);
+
+    transaction
+        .locks()
+        .client()
+        .connect(
+            session.databaseId(),
+            session.interruption(),
+            () -> {
+              var _ = services.backends().local().terminate(processId);
+            },
+            built::showWait,
+            services.clock());
+    return built;
+  }
+
+  private PlanExecutor executor() {
+    return new PlanExecutor(
+        session,
+        services.catalog(),
+        services.history(),
+        services.planner(),
+        services.rowIds(),
+        services.memory(),
+        services.flows(),
+        services.settings(),
+        transaction,
+        resources,
+        new SessionPlans(
+            session,
+            services.planner(),
+            services.plans(),
+            services.flows(),
+            services.settings(),
+            services.clock(),
+            transaction,
+            resources::evaluation),
+        new BulkLoads(
+            session,
+            services.transactions(),
+            services.catalog(),
+            services.ranges(),
+            services.spill(),
+            services.settings(),
+            transaction),
+        new StatementRetries(transaction, attempts));
+  }
+
+  private DdlRunner ddlRunner(DdlContexts contexts) {
+    var journal = new DdlJournal(transaction, executor, services.spill(), writer);
+    return new DdlRunner(
+        session,
+        services.catalog(),
+        services.backups(),
+        services.planner(),
+        services.ranges(),
+        services.version(),
+        services.settings(),
+        writer,
+        transaction,
+        attempts,
+        executor,
+        contexts,
+        new DdlDispatcher(
+            transaction, executor, services.ranges(), services.version(), services.random()),
+        journal,
+        new DdlRows(
+            services.catalog(),
+            services.planner(),
+            services.version(),
+            transaction,
+            executor,
+            contexts,
+            journal),
+        new DatabaseUse(services.backends(), services.clock(), session.interruption()::check),
+        new LargeObjectOwners(services.history(), services.settings(), transaction));
+  }
+
+  private MaintenanceCommands maintenance(TextRows rows, DdlContexts contexts) {
+    return new MaintenanceCommands(
+        () ->
+            new AnalyzeCommand(
+                session,
+                services.planner(),
+                services.statistics(),
+                services.sampler(),
+                services.usage(),
+                transaction),
+        check ->
+            new CheckTableCommand(
+                session,
+                services.transactions(),
+                services.planner(),
+                services.plans(),
+                services.rowIds(),
+                services.spill(),
+                transaction,
+                attempts,
+                executor,
+                check),
+        writer,
+        rows,
+        transaction,
+        contexts);
   }
 
   /**

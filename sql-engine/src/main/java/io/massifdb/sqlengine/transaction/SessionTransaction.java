@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.transaction;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.store.CatalogCommit;
@@ -22,7 +21,6 @@ import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -50,7 +48,8 @@ public final class SessionTransaction {
   private final CatalogStore catalogStore;
   private final SessionSettings settings;
   private final ShownTransaction shown;
-  private final List<NamedSavepoint> savepoints = new ArrayList<>();
+  private final Savepoints savepoints;
+  private final Characteristics characteristics;
   private final List<Consumer<Boolean>> ends = new ArrayList<>();
   private final SessionAudit audit = new SessionAudit();
   private Status status = Status.IDLE;
@@ -61,8 +60,6 @@ public final class SessionTransaction {
   /** Another transaction of the session, while it waits for an advisory lock. */
   private volatile @Nullable Transaction waitingAside;
 
-  private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
-  private boolean readOnly;
   private boolean clientHasSeen;
   private boolean exported;
   private final Nesting nesting = new Nesting();
@@ -85,17 +82,6 @@ public final class SessionTransaction {
     FAILED
   }
 
-  private record NamedSavepoint(
-      String name,
-      Savepoint at,
-      TransactionSchema.Mark schema,
-      int locks,
-      int notifications,
-      int audited,
-      Runnable deferred,
-      Runnable rowMoves,
-      Runnable settings) {}
-
   public SessionTransaction(
       TransactionCoordinator coordinator,
       CatalogStore catalogStore,
@@ -105,6 +91,8 @@ public final class SessionTransaction {
     this.catalogStore = catalogStore;
     this.settings = settings;
     this.shown = shown;
+    this.savepoints = new Savepoints(this, settings);
+    this.characteristics = new Characteristics(this, settings);
     this.schema = new TransactionSchema(catalogStore, this);
     this.locks = new TransactionLocks(catalogStore, this, shown.pid());
     shown.showLocksOf(locks.owner(), catalogStore::needsFences);
@@ -121,6 +109,14 @@ public final class SessionTransaction {
 
   public TransactionSchema schema() {
     return schema;
+  }
+
+  public Savepoints savepoints() {
+    return savepoints;
+  }
+
+  public Characteristics characteristics() {
+    return characteristics;
   }
 
   public TransactionLocks locks() {
@@ -200,14 +196,14 @@ public final class SessionTransaction {
     if (status == Status.IDLE) {
       status = Status.IMPLICIT;
 
-      adopt(settings.get("default_transaction_isolation"), isOn("default_transaction_read_only"));
+      characteristics.useDefaults();
     }
   }
 
   /** An implicit transaction that is known to read only takes no part in conflicts. */
   public void readOnlyHint() {
     if (status == Status.IMPLICIT && transaction == null) {
-      readOnly = true;
+      characteristics.setReadOnly(true);
     }
   }
 
@@ -215,62 +211,16 @@ public final class SessionTransaction {
   public void beginBlock(TransactionModes modes) {
     ensure();
     status = Status.BLOCK;
-    setModes(modes);
+    characteristics.setModes(modes);
   }
 
-  public void setModes(TransactionModes modes) {
-    String level = modes.isolation();
-    Boolean only = modes.readOnly();
-    if (level != null) {
-      if (transaction != null && isolation != parse(level)) {
-        throw new SqlException(
-            SqlState.ACTIVE_SQL_TRANSACTION,
-            "SET TRANSACTION ISOLATION LEVEL must be called before any query");
-      }
-      adopt(level, readOnly);
-    }
-    if (only != null) {
-      if ((transaction != null || past != null) && readOnly && !only) {
-        throw new SqlException(
-            SqlState.ACTIVE_SQL_TRANSACTION,
-            "transaction read-write mode must be set before any query");
-      }
-      adopt(settings.get("transaction_isolation"), only);
-    }
+  /// A rollback to a savepoint has ended the failed state.
+  void resumeBlock() {
+    status = Status.BLOCK;
   }
 
-  /** For the next transaction of a chain. */
-  public TransactionModes modes() {
-    return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
-  }
-
-  private void adopt(String level, boolean only) {
-    isolation = parse(level);
-    readOnly = only;
-    show("transaction_isolation", level.toLowerCase(java.util.Locale.ROOT));
-    show("transaction_read_only", only ? "on" : "off");
-  }
-
-  /** Most transactions are as the settings say already. */
-  private void show(String setting, String value) {
-    if (!settings.get(setting).equals(value)) {
-      settings.set(setting, value, true);
-    }
-  }
-
-  private static IsolationLevel parse(String level) {
-    return switch (level.toLowerCase(java.util.Locale.ROOT)) {
-      case "serializable" -> IsolationLevel.SERIALIZABLE;
-      case "repeatable read" -> IsolationLevel.REPEATABLE_READ;
-      case "read committed", "read uncommitted" -> IsolationLevel.READ_COMMITTED;
-      default ->
-          throw new SqlException(
-              SqlState.INVALID_PARAMETER_VALUE, "unknown isolation level \"" + level + "\"");
-    };
-  }
-
-  private boolean isOn(String setting) {
-    return settings.get(setting).equals("on");
+  boolean hasBegun() {
+    return transaction != null;
   }
 
   /**
@@ -294,7 +244,7 @@ public final class SessionTransaction {
 
   private void readPast(Supplier<Transaction> begin) {
     past = begin;
-    readOnly = true;
+    characteristics.setReadOnly(true);
     settings.set("transaction_read_only", "on", true);
   }
 
@@ -322,7 +272,7 @@ public final class SessionTransaction {
     }
     if (open == null) {
       CatalogLease held = schema.heldLease();
-      open = coordinator.begin(isolation, readOnly && !schema.isChanged());
+      open = coordinator.begin(isolation(), isReadOnly() && !schema.isChanged());
       open.watch(shown.watcher());
       open.limitTo(() -> locks.limit(held));
       transaction = open;
@@ -377,7 +327,7 @@ public final class SessionTransaction {
   boolean mayMoveSnapshot(boolean inFirstStatement) {
     return !exported
         && !open().isReadOnly()
-        && (isolation == IsolationLevel.SERIALIZABLE || inFirstStatement);
+        && (isolation() == IsolationLevel.SERIALIZABLE || inFirstStatement);
   }
 
   /** Before a move to a newer catalog: rows must not be older than their descriptors. */
@@ -403,15 +353,6 @@ public final class SessionTransaction {
     schema.change(open(), after, work);
   }
 
-  /**
-   * Whether this transaction created or truncated the table, no statement has used it since, and
-   * whatever undoes the next statement undoes that too.
-   */
-  public boolean isPrivateAndUnused(TableLayout table) {
-    return schema.isPrivateAndUnused(
-        table, savepoints.isEmpty() ? null : savepoints.getLast().schema());
-  }
-
   public DeferredReferences deferredReferences() {
     return deferredReferences;
   }
@@ -429,18 +370,18 @@ public final class SessionTransaction {
   }
 
   public boolean isReadOnly() {
-    return readOnly;
+    return characteristics.isReadOnly();
   }
 
   /**
    * Whether a write of a later statement would fail if a row that is read now changed before it.
    */
   public boolean mayConflictLater() {
-    return status == Status.BLOCK && !readOnly && isolation != IsolationLevel.READ_COMMITTED;
+    return status == Status.BLOCK && !isReadOnly() && isolation() != IsolationLevel.READ_COMMITTED;
   }
 
   public IsolationLevel isolation() {
-    return isolation;
+    return characteristics.isolation();
   }
 
   /**
@@ -455,95 +396,10 @@ public final class SessionTransaction {
     return !clientHasSeen && !exported && !schema.isChanged();
   }
 
-  // ---- savepoints
-
-  public void savepoint(String name) {
-    savepoints.add(
-        new NamedSavepoint(
-            name,
-            open().savepoint(),
-            schema.mark(),
-            locks.owner().mark(),
-            notifications.mark(),
-            audit.mark(),
-            deferredReferences.restorer(),
-            rowMoves.restorer(),
-            settings.restorer()));
-    seen();
-  }
-
-  public void release(String name) {
-    int at = find(name);
-    open().release(savepoints.get(at).at());
-    savepoints.subList(at, savepoints.size()).clear();
-  }
-
-  public void rollbackTo(String name) {
-    int at = find(name);
-    NamedSavepoint savepoint = savepoints.get(at);
-    open().clearCancel();
-    open().rollbackTo(savepoint.at());
-    schema.rollBackTo(savepoint.schema());
-    locks.releaseTo(savepoint.locks());
-    notifications.rollbackTo(savepoint.notifications());
-    audit.rolledBackTo(savepoint.audited());
-    savepoint.deferred().run();
-    savepoint.rowMoves().run();
-    savepoint.settings().run();
-    readOnly = isOn("transaction_read_only");
-    savepoints.subList(at + 1, savepoints.size()).clear();
-    status = Status.BLOCK;
-  }
-
-  private int find(String name) {
-    for (int i = savepoints.size() - 1; i >= 0; i--) {
-      if (savepoints.get(i).name().equals(name)) {
-        return i;
-      }
-    }
-    throw new SqlException(
-        SqlState.INVALID_SAVEPOINT_SPECIFICATION, "savepoint \"" + name + "\" does not exist");
-  }
-
-  public boolean hasSavepoints() {
-    return !savepoints.isEmpty();
-  }
-
   // ---- routines
 
   public Nesting nesting() {
     return nesting;
-  }
-
-  /** For a statement that may be restarted: takes back what its routines leave for the commit. */
-  public Runnable statementRestorer() {
-    Runnable deferred = deferredReferences.restorer();
-    Runnable moves = rowMoves.restorer();
-    int requests = notifications.mark();
-    return () -> {
-      deferred.run();
-      moves.run();
-      notifications.rollbackTo(requests);
-    };
-  }
-
-  /** A savepoint that the client does not know of, so that it hinders no retry. */
-  public void beginSubtransaction() {
-    boolean seen = clientHasSeen;
-    savepoint("");
-    clientHasSeen = seen;
-  }
-
-  public void endSubtransaction(boolean keep) {
-    Status before = status;
-    try {
-      if (!keep) {
-        rollbackTo("");
-      }
-    } finally {
-      status = before;
-      release("");
-    }
   }
 
   // ---- ending
@@ -651,7 +507,7 @@ public final class SessionTransaction {
     forget();
     status = Status.IDLE;
     beganMicros = 0;
-    readOnly = false;
+    characteristics.setReadOnly(false);
     past = null;
     pastClause = null;
     settings.transactionEnded(committed);
@@ -680,8 +536,7 @@ public final class SessionTransaction {
         if (savepoints.isEmpty()) {
           locks.releaseAll();
         } else {
-          open().unlockSince(savepoints.getLast().at().step());
-          locks.releaseTo(savepoints.getLast().locks());
+          savepoints.unlockSinceNewest();
         }
       }
       case IDLE, FAILED -> releaseUnusedLocks();

@@ -21,7 +21,7 @@ public record SnapshotSharing(
     SessionTransaction transaction) {
   /** The identifier of the running statement's snapshot. */
   public String export() {
-    if (transaction.hasSavepoints()) {
+    if (!transaction.savepoints().isEmpty()) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION, "cannot export a snapshot from a subtransaction");
     }

@@ -197,7 +197,7 @@ public final class TransactionSchema {
     boolean isFirstChange = draft == null;
     Mark mark = mark();
     Savepoint start = open.savepoint();
-    Runnable undo = transaction.statementRestorer();
+    Runnable undo = transaction.savepoints().statementRestorer();
     long effects = transaction.nesting().nestedEffects();
     draft().reads().beginAttempt();
     open.beginStatement();

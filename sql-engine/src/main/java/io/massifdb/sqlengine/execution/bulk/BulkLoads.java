@@ -69,7 +69,7 @@ public final class BulkLoads implements PrivateSpans {
 
   /** Whether the INSERT fills a table that is private and empty, and never reads what it wrote. */
   public boolean mayIngest(PhysicalPlan.Insert insert) {
-    return transaction.isPrivateAndUnused(insert.table()) && onlyWrites(insert);
+    return transaction.savepoints().isPrivateAndUnused(insert.table()) && onlyWrites(insert);
   }
 
   /** For a COPY that commits when it ends. Null if its rows can only be ordinary writes. */

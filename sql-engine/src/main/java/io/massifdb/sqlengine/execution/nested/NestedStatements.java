@@ -142,7 +142,7 @@ public final class NestedStatements {
     if (!mayCommit()) {
       throw new SqlException(invalid, "invalid transaction termination");
     }
-    if (transaction.hasSavepoints()) {
+    if (!transaction.savepoints().isEmpty()) {
       throw new SqlException(
           invalid,
           "cannot " + (commit ? "commit" : "roll back") + " while a subtransaction is active");

@@ -37,7 +37,7 @@ public final class StatementRetries {
   public <T extends @Nullable Object> T run(
       Supplier<T> statement, BooleanSupplier canUndo, Runnable undo) {
     long effects = transaction.nesting().nestedEffects();
-    Runnable restore = transaction.statementRestorer();
+    Runnable restore = transaction.savepoints().statementRestorer();
     Transaction open = transaction.open();
     for (int retries = 0; ; retries++) {
       boolean allowed = retries < RETRIES_MAX || open.isolation() == IsolationLevel.READ_COMMITTED;

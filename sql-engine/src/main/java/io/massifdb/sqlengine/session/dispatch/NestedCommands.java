@@ -55,7 +55,7 @@ public record NestedCommands(
 
   @Override
   public void endTransaction(boolean commit, boolean chain) {
-    Statement.TransactionModes modes = transaction.modes();
+    Statement.TransactionModes modes = transaction.characteristics().modes();
     try {
       if (commit) {
         cursors.holdAll();
@@ -70,7 +70,7 @@ public record NestedCommands(
       transaction.ensure();
     }
     if (chain) {
-      transaction.setModes(modes);
+      transaction.characteristics().setModes(modes);
     }
   }
 }

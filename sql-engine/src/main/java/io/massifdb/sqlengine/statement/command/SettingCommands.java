@@ -45,7 +45,9 @@ public final class SettingCommands {
       case SettingDefinition.ROLE, SettingDefinition.SESSION -> setUser(set);
       case "transaction_isolation" -> {
         if (values != null) {
-          transaction.setModes(new Statement.TransactionModes(values.getFirst(), null, null));
+          transaction
+              .characteristics()
+              .setModes(new Statement.TransactionModes(values.getFirst(), null, null));
         }
       }
       case "transaction_read_only" -> {
@@ -53,7 +55,7 @@ public final class SettingCommands {
           boolean only =
               List.of("on", "true", "yes", "1")
                   .contains(values.getFirst().toLowerCase(Locale.ROOT));
-          transaction.setModes(new Statement.TransactionModes(null, only, null));
+          transaction.characteristics().setModes(new Statement.TransactionModes(null, only, null));
         }
       }
       default -> {

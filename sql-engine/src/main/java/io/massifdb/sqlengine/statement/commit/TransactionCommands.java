@@ -78,7 +78,7 @@ public final class TransactionCommands {
     } else if (!transaction.inBlock()) {
       results.notice("WARNING", "25P01", "there is no transaction in progress");
     }
-    Statement.TransactionModes modes = transaction.modes();
+    Statement.TransactionModes modes = transaction.characteristics().modes();
     if (commit && transaction.status() != SessionTransaction.Status.FAILED) {
       cursors.holdAll();
       portals.closeUnheld();
@@ -96,19 +96,19 @@ public final class TransactionCommands {
 
   public void savepoint(String name) {
     requireBlock("SAVEPOINT");
-    transaction.savepoint(name);
+    transaction.savepoints().create(name);
     results.commandComplete("SAVEPOINT");
   }
 
   public void release(String name) {
     requireBlock("RELEASE SAVEPOINT");
-    transaction.release(name);
+    transaction.savepoints().release(name);
     results.commandComplete("RELEASE");
   }
 
   public void rollbackTo(String name) {
     requireBlock("ROLLBACK TO SAVEPOINT");
-    transaction.rollbackTo(name);
+    transaction.savepoints().rollbackTo(name);
     results.commandComplete("ROLLBACK");
   }
 
@@ -129,7 +129,7 @@ public final class TransactionCommands {
         settings.set("default_transaction_read_only", readOnly ? "on" : "off", false);
       }
     } else if (transaction.inBlock()) {
-      transaction.setModes(modes);
+      transaction.characteristics().setModes(modes);
       readPast(asOf);
     } else {
       results.notice("WARNING", "25P01", "SET TRANSACTION can only be used in transaction blocks");

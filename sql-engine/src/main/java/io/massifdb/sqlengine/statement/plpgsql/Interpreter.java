@@ -179,7 +179,7 @@ final class Interpreter {
   private Command.@Nullable Exit guarded(Command.Block block) {
     SessionTransaction transaction = frame.runtime.transaction();
     Runnable closeCursors = frame.runtime.cursors().closerOfNew();
-    transaction.beginSubtransaction();
+    transaction.savepoints().beginSubtransaction();
     Command.Handler handler = null;
     SqlException caught;
     try {
@@ -197,7 +197,7 @@ final class Interpreter {
       closeCursors.run();
     } finally {
       // Whoever catches an error further out undoes this block with its own.
-      transaction.endSubtransaction(handler == null);
+      transaction.savepoints().endSubtransaction(handler == null);
     }
     return handle(caught, handler, block.errorSlot());
   }

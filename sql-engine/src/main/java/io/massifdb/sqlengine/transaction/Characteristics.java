@@ -1,0 +1,99 @@
+package io.massifdb.sqlengine.transaction;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.sqlengine.state.settings.SessionSettings;
+import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
+import io.massifdb.txnlayer.IsolationLevel;
+import java.util.Locale;
+
+/// The isolation level and access mode of a session's transaction. It keeps the settings
+/// `transaction_isolation` and `transaction_read_only` in step with them.
+public final class Characteristics {
+  private final SessionTransaction transaction;
+  private final SessionSettings settings;
+  private IsolationLevel isolation = IsolationLevel.SERIALIZABLE;
+  private boolean readOnly;
+
+  Characteristics(SessionTransaction transaction, SessionSettings settings) {
+    this.transaction = transaction;
+    this.settings = settings;
+  }
+
+  IsolationLevel isolation() {
+    return isolation;
+  }
+
+  boolean isReadOnly() {
+    return readOnly;
+  }
+
+  /// Changes the mode without showing it in the settings.
+  void setReadOnly(boolean only) {
+    readOnly = only;
+  }
+
+  void useDefaults() {
+    adopt(settings.get("default_transaction_isolation"), isOn("default_transaction_read_only"));
+  }
+
+  /// Follows the settings after a rollback to a savepoint has restored them.
+  void rolledBack() {
+    readOnly = isOn("transaction_read_only");
+  }
+
+  public void setModes(TransactionModes modes) {
+    String level = modes.isolation();
+    Boolean only = modes.readOnly();
+    if (level != null) {
+      if (transaction.hasBegun() && isolation != parse(level)) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION,
+            "SET TRANSACTION ISOLATION LEVEL must be called before any query");
+      }
+      adopt(level, readOnly);
+    }
+    if (only != null) {
+      if ((transaction.hasBegun() || transaction.readsPast()) && readOnly && !only) {
+        throw new SqlException(
+            SqlState.ACTIVE_SQL_TRANSACTION,
+            "transaction read-write mode must be set before any query");
+      }
+      adopt(settings.get("transaction_isolation"), only);
+    }
+  }
+
+  /** For the next transaction of a chain. */
+  public TransactionModes modes() {
+    return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
+  }
+
+  private void adopt(String level, boolean only) {
+    isolation = parse(level);
+    readOnly = only;
+    show("transaction_isolation", level.toLowerCase(Locale.ROOT));
+    show("transaction_read_only", only ? "on" : "off");
+  }
+
+  /** Most transactions are as the settings say already. */
+  private void show(String setting, String value) {
+    if (!settings.get(setting).equals(value)) {
+      settings.set(setting, value, true);
+    }
+  }
+
+  private static IsolationLevel parse(String level) {
+    return switch (level.toLowerCase(Locale.ROOT)) {
+      case "serializable" -> IsolationLevel.SERIALIZABLE;
+      case "repeatable read" -> IsolationLevel.REPEATABLE_READ;
+      case "read committed", "read uncommitted" -> IsolationLevel.READ_COMMITTED;
+      default ->
+          throw new SqlException(
+              SqlState.INVALID_PARAMETER_VALUE, "unknown isolation level \"" + level + "\"");
+    };
+  }
+
+  private boolean isOn(String setting) {
+    return settings.get(setting).equals("on");
+  }
+}
