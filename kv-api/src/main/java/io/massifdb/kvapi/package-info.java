@@ -8,6 +8,7 @@
 /// |---|---|
 /// | `seam` | the only ways to touch the world: clock, randomness, threads, network, disk, engine |
 /// | `port` | what one module needs of another that it may not import; `server` wires them |
+/// | `task` | periodic tasks, retry policies and deadlines |
 /// | `codec` | the bytes of requests and answers between nodes |
 /// | `admission` | priorities and cancellation; a long loop calls `Work.checkpoint` |
 ///

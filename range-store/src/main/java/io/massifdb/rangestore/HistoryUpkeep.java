@@ -2,7 +2,7 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
-import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.rangestore.replica.HistoryMove;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.services.StoreServices;
@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,8 +31,7 @@ final class HistoryUpkeep {
   private final StoreServices services;
   private final HistorySettings settings;
   private final Supplier<Collection<Replica>> replicas;
-  private volatile boolean closed;
-  private volatile Clock.@Nullable Timer timer;
+  private final PeriodicTask rounds;
 
   // Rounds follow each other, and only they use these.
   private long tombstones;
@@ -44,51 +42,36 @@ final class HistoryUpkeep {
     this.services = services;
     this.settings = settings;
     this.replicas = replicas;
+    rounds =
+        new PeriodicTask(
+            "move-history",
+            services.clock(),
+            () -> settings.age().dividedBy(ROUNDS_PER_AGE),
+            this::round,
+            e -> LOG.warn("moving old versions failed; the next round tries again", e));
   }
 
   void start() {
-    schedule();
+    rounds.startOn(services.scheduler()::spawnBackground);
   }
 
   void close() {
-    closed = true;
-    Clock.Timer pending = timer;
-    if (pending != null) {
-      pending.cancel();
-    }
+    rounds.close();
   }
 
-  private void schedule() {
-    if (!closed) {
-      timer =
-          services
-              .clock()
-              .schedule(
-                  settings.age().dividedBy(ROUNDS_PER_AGE),
-                  () -> services.scheduler().spawnBackground("move history", this::round));
-    }
-  }
-
-  private void round() {
+  private void round() throws InterruptedException {
+    List<Replica> all = List.copyOf(replicas.get());
+    flushIfDue(all);
     try {
-      List<Replica> all = List.copyOf(replicas.get());
-      flushIfDue(all);
       for (Replica replica : all) {
-        if (!closed && replica.historyMove().isDue(settings.deadStepsMin(), settings.age())) {
+        if (!rounds.isClosed()
+            && replica.historyMove().isDue(settings.deadStepsMin(), settings.age())) {
           move(replica);
         }
       }
     } catch (TimestampUnavailableException _) {
       // The moves stay due.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return;
-    } catch (RuntimeException e) {
-      if (!closed) {
-        LOG.warn("moving old versions failed; the next round tries again", e);
-      }
     }
-    schedule();
   }
 
   private void move(Replica replica) throws InterruptedException {

@@ -9,7 +9,8 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
-import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.rangestore.replica.MergeFit;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.services.StoreServices;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,7 +36,7 @@ final class MergeQueue {
   private static final long BUDGET_MILLIS = 10_000;
 
   /// A range that was just split off has to elect its leader before it can merge.
-  private static final Duration LEASE_POLL = Duration.ofMillis(50);
+  private static final Backoff LEASE_POLL = Backoff.constant("merge-lease", Duration.ofMillis(50));
 
   private static final int LEASE_POLLS_MAX = 40;
 
@@ -44,11 +44,9 @@ final class MergeQueue {
   private final Supplier<Collection<Replica>> replicas;
   private final CrossedBorders crossedBorders;
   private final boolean merges;
-  private final Duration interval;
+  private final PeriodicTask recovery;
+  private final PeriodicTask merging;
   private volatile Predicate<Key> isBorder = _ -> false;
-  private volatile boolean closed;
-  private volatile Clock.@Nullable Timer recoveryTimer;
-  private volatile Clock.@Nullable Timer mergeTimer;
 
   /**
    * @param merges false: only what was left half done is taken back
@@ -61,7 +59,20 @@ final class MergeQueue {
     this.services = services;
     this.replicas = replicas;
     this.merges = merges;
-    this.interval = interval;
+    recovery =
+        new PeriodicTask(
+            "merge-recovery",
+            services.clock(),
+            () -> RECOVERY_INTERVAL,
+            this::recover,
+            e -> LOG.warn("merge recovery failed and will be retried", e));
+    merging =
+        new PeriodicTask(
+            "merges",
+            services.clock(),
+            () -> interval,
+            this::mergeAll,
+            e -> LOG.warn("merge check failed and will be retried", e));
     crossedBorders = new CrossedBorders(services.settings(), services.clock());
   }
 
@@ -70,84 +81,39 @@ final class MergeQueue {
   }
 
   void start() {
-    scheduleRecovery();
+    recovery.startOn(services.scheduler()::spawn);
     if (merges) {
-      scheduleMerges();
+      merging.startOn(services.scheduler()::spawn);
     }
   }
 
   void close() {
-    closed = true;
-    cancel(recoveryTimer);
-    cancel(mergeTimer);
-  }
-
-  private static void cancel(Clock.@Nullable Timer timer) {
-    if (timer != null) {
-      timer.cancel();
-    }
+    recovery.close();
+    merging.close();
   }
 
   // ---- what was left half done
 
-  private void scheduleRecovery() {
-    if (!closed) {
-      recoveryTimer = services.clock().schedule(RECOVERY_INTERVAL, this::recoverAny);
-    }
-  }
-
-  private void recoverAny() {
-    List<Replica> half = replicas.get().stream().filter(Replica::isMerging).toList();
-    if (half.isEmpty()) {
-      scheduleRecovery();
-    } else {
-      services.scheduler().spawn("merge recovery", () -> recover(half));
-    }
-  }
-
-  private void recover(List<Replica> half) {
+  private void recover() throws InterruptedException {
     try {
-      for (Replica replica : half) {
+      for (Replica replica : replicas.get().stream().filter(Replica::isMerging).toList()) {
         replica.recoverMerge();
       }
     } catch (TimestampUnavailableException _) {
       // The next round comes soon enough.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return;
     }
-    scheduleRecovery();
   }
 
   // ---- new merges
 
-  private void scheduleMerges() {
-    if (!closed) {
-      mergeTimer =
-          services
-              .clock()
-              .schedule(interval, () -> services.scheduler().spawn("merges", this::mergeAll));
-    }
-  }
-
-  private void mergeAll() {
+  private void mergeAll() throws InterruptedException {
     List<Replica> ordered = List.copyOf(byStart().values());
-    try {
-      for (int i = 1; i < ordered.size() && !closed; i++) {
-        Neighbours pair = Neighbours.of(ordered.get(i - 1), ordered.get(i));
-        if (pair != null && mayMerge(pair)) {
-          consider(pair);
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return;
-    } catch (RuntimeException e) {
-      if (!closed) {
-        LOG.warn("merge check failed and will be retried", e);
+    for (int i = 1; i < ordered.size() && !merging.isClosed(); i++) {
+      Neighbours pair = Neighbours.of(ordered.get(i - 1), ordered.get(i));
+      if (pair != null && mayMerge(pair)) {
+        consider(pair);
       }
     }
-    scheduleMerges();
   }
 
   private Map<Key, Replica> byStart() {
@@ -192,14 +158,14 @@ final class MergeQueue {
         || !cut(pair.left(), pair.leftRange(), wanted.start())) {
       return;
     }
-    for (int poll = 0; poll < LEASE_POLLS_MAX && !closed; poll++) {
+    for (int poll = 0; poll < LEASE_POLLS_MAX && !merging.isClosed(); poll++) {
       Replica left = byStart().get(wanted.start());
       Neighbours parts = left == null ? null : Neighbours.of(left, pair.right());
       if (parts != null && mayMerge(parts)) {
         merge(parts);
         return;
       }
-      services.clock().sleep(LEASE_POLL);
+      LEASE_POLL.pause(services.clock());
     }
   }
 

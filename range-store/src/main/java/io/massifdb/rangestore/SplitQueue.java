@@ -8,7 +8,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
-import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
@@ -57,15 +57,13 @@ final class SplitQueue {
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
 
-  private final Duration interval;
+  private final PeriodicTask sweeps;
   private final Map<RangeId, Check> checks = new ConcurrentHashMap<>();
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Replica> waiting = new ArrayDeque<>();
   private final Set<RangeId> waitingOrRunning = new HashSet<>();
   private int workers;
   private volatile long checkedForBytes;
-  private volatile boolean closed;
-  private volatile Clock.@Nullable Timer timer;
 
   SplitQueue(
       StoreServices services,
@@ -75,21 +73,21 @@ final class SplitQueue {
     this.replicas = replicas;
     checkedForBytes = configuration.splitBytes();
 
-    interval = configuration.splitCheckInterval();
+    sweeps =
+        new PeriodicTask(
+            "size-checks",
+            services.clock(),
+            configuration::splitCheckInterval,
+            this::sweep,
+            e -> LOG.warn("size check failed and will be retried", e));
   }
 
   void start() {
-    if (!closed) {
-      timer = services.clock().schedule(interval, this::sweep);
-    }
+    sweeps.startOn((_, run) -> run.run()); // A sweep never blocks, so the timer's thread runs it.
   }
 
   void close() {
-    closed = true;
-    Clock.Timer present = timer;
-    if (present != null) {
-      present.cancel();
-    }
+    sweeps.close();
   }
 
   private long splitBytes() {
@@ -115,7 +113,6 @@ final class SplitQueue {
       }
     }
     checks.keySet().retainAll(led);
-    start();
   }
 
   /** The replica applied a command or got the lease. Does not block. */
@@ -176,7 +173,7 @@ final class SplitQueue {
   private void add(Replica replica) {
     lock.lock();
     try {
-      if (closed || !waitingOrRunning.add(replica.range())) {
+      if (sweeps.isClosed() || !waitingOrRunning.add(replica.range())) {
         return;
       }
       if (sizeOf(replica) > splitBytes()) {
@@ -214,7 +211,7 @@ final class SplitQueue {
   private @Nullable Replica next() {
     lock.lock();
     try {
-      Replica next = closed ? null : waiting.pollFirst();
+      Replica next = sweeps.isClosed() ? null : waiting.pollFirst();
       if (next == null) {
         workers--;
       }
@@ -245,7 +242,7 @@ final class SplitQueue {
     } catch (TimestampUnavailableException _) {
       // The next attempt comes soon.
     } catch (RuntimeException e) {
-      if (!closed) {
+      if (!sweeps.isClosed()) {
         LOG.warn("size check failed and will be retried: range={}", range.id(), e);
       }
     }

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.GarbageHorizon;
 import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
-import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.rangestore.replica.GarbageWishes;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.services.StoreServices;
@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +33,8 @@ final class StoreUpkeep {
   private final MvccSettings settings;
   private final Supplier<Collection<Replica>> replicas;
   private final HistoryUpkeep history;
-  private volatile boolean closed;
-  private volatile Clock.@Nullable Timer closingTimer;
-  private volatile Clock.@Nullable Timer collectionTimer;
+  private final PeriodicTask closings;
+  private final PeriodicTask collections;
 
   StoreUpkeep(
       StoreServices services,
@@ -48,38 +46,38 @@ final class StoreUpkeep {
     this.settings = settings;
     this.replicas = replicas;
     history = new HistoryUpkeep(services, settings.history(), replicas);
+    closings =
+        new PeriodicTask(
+            "closed-timestamps",
+            services.clock(),
+            settings::closingInterval,
+            this::closing,
+            e -> LOG.warn("closing timestamps failed; the next round tries again", e));
+    collections =
+        new PeriodicTask(
+            "garbage-collection",
+            services.clock(),
+            this::collectionInterval,
+            this::collection,
+            e -> LOG.warn("garbage collection failed; the next round tries again", e));
   }
 
   void start() {
-    scheduleClosing();
-    scheduleCollection();
+    closings.startOn((_, run) -> run.run()); // It never blocks, so the timer's thread runs it.
+    collections.startOn(services.scheduler()::spawnBackground);
     history.start();
   }
 
   void close() {
-    closed = true;
-    cancel(closingTimer);
-    cancel(collectionTimer);
+    closings.close();
+    collections.close();
     history.close();
-  }
-
-  private static void cancel(Clock.@Nullable Timer timer) {
-    if (timer != null) {
-      timer.cancel();
-    }
-  }
-
-  private void scheduleClosing() {
-    if (!closed) {
-      closingTimer = services.clock().schedule(settings.closingInterval(), this::closing);
-    }
   }
 
   private void closing() {
     if (services.closing().takeActivity()) {
       services.scheduler().spawn("closed timestamps", this::drawTarget);
     }
-    scheduleClosing();
   }
 
   private void drawTarget() {
@@ -87,18 +85,6 @@ final class StoreUpkeep {
       services.closing().draw(DRAW_BUDGET);
     } catch (TimestampUnavailableException _) {
       // Nothing closes meanwhile; followers send their readers to the leaseholders.
-    }
-  }
-
-  private void scheduleCollection() {
-    if (!closed) {
-      collectionTimer =
-          services
-              .clock()
-              .schedule(
-                  collectionInterval(),
-                  () ->
-                      services.scheduler().spawnBackground("garbage collection", this::collection));
     }
   }
 
@@ -115,21 +101,12 @@ final class StoreUpkeep {
         .orElse(settings.gcInterval());
   }
 
-  private void collection() {
+  private void collection() throws InterruptedException {
     try {
       collect();
     } catch (TimestampUnavailableException _) {
       // The next round comes soon enough.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return;
-    } catch (RuntimeException e) {
-      if (closed) {
-        return;
-      }
-      LOG.warn("garbage collection failed; the next round tries again", e);
     }
-    scheduleCollection();
   }
 
   private void collect() throws InterruptedException {
@@ -152,7 +129,7 @@ final class StoreUpkeep {
       return;
     }
     for (Replica replica : own) {
-      if (closed) {
+      if (collections.isClosed()) {
         return;
       }
       KeySpan span = replica.descriptor().orElseThrow().span();

@@ -1,5 +1,6 @@
 package io.massifdb.cluster.metrics;
 
+import io.massifdb.kvapi.seam.Clock;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -16,7 +17,7 @@ import java.util.function.LongConsumer;
  * counted here, and everything else is read from a {@link MetricSource} when somebody asks. No
  * exemplars: their sampling runs on a thread and a clock of the library. Thread-safe.
  */
-public final class Metrics {
+public final class Metrics implements Clock.Observer {
   private static final double[] SECONDS = {
     0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
     30
@@ -58,6 +59,17 @@ public final class Metrics {
       counted("massif_sql_planning_seconds_total", "Time that statements have spent on planning");
   private final Counter planCache =
       counted("massif_plan_cache_lookups_total", "Lookups in the plan cache", "result");
+  private final Counter taskRuns =
+      counted("massif_task_runs_total", "Runs of periodic background tasks", "task");
+  private final Counter taskFailures =
+      counted(
+          "massif_task_failures_total",
+          "Runs of periodic tasks that failed; the task goes on",
+          "task");
+  private final Counter taskSeconds =
+      counted("massif_task_seconds_total", "Time that runs of periodic tasks have taken", "task");
+  private final Counter backoffs =
+      counted("massif_retries_total", "Pauses before the node tried or looked again", "policy");
   private final LongConsumer latency =
       timer(
           "massif_sql_statement_seconds",
@@ -79,6 +91,21 @@ public final class Metrics {
     for (String state : WATCHED_STATES) {
       errors.initLabelValues(state);
     }
+    // A metric without any series would be missing from the first scrapes.
+    backoffs.initLabelValues("routing");
+    List.of(taskRuns, taskFailures, taskSeconds).forEach(it -> it.initLabelValues("catalog-lease"));
+  }
+
+  @Override
+  public void taskRan(String task, long nanos, boolean failed) {
+    taskRuns.labelValues(task).inc();
+    taskFailures.labelValues(task).inc(failed ? 1 : 0);
+    addSeconds(taskSeconds.labelValues(task), nanos);
+  }
+
+  @Override
+  public void retried(String policy) {
+    backoffs.labelValues(policy).inc();
   }
 
   public void statement(boolean failed, long nanos) {

@@ -24,7 +24,8 @@ final class MetricReference {
       Pattern.compile("(?m)^# HELP (massif_\\w+) (.*)\\n# TYPE \\1 (\\w+)$");
 
   /** Their values depend on what has happened, or are many. */
-  private static final Set<String> OPEN_LABELS = Set.of("channel", "node", "sqlstate", "version");
+  private static final Set<String> OPEN_LABELS =
+      Set.of("channel", "node", "policy", "sqlstate", "task", "version");
 
   /** A metric is in the first section that its name fits. */
   private static final List<Section> SECTIONS =
@@ -37,6 +38,7 @@ final class MetricReference {
           new Section("Raft and snapshots", "raft_|snapshots_"),
           new Section("Disk and RocksDB", "disk_|rocksdb_"),
           new Section("Calls between nodes", "rpc_|node_"),
+          new Section("Background tasks and retries", "task_|retries_"),
           new Section("Process", ""));
 
   private record Section(String title, String prefixes) {

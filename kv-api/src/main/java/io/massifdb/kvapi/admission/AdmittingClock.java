@@ -7,9 +7,16 @@ import java.util.concurrent.CompletableFuture;
 /** A clock whose waits free the caller's slot and do not count as processor time. */
 public final class AdmittingClock implements Clock {
   private final Clock clock;
+  private final Observer observer;
 
-  public AdmittingClock(Clock clock) {
+  public AdmittingClock(Clock clock, Observer observer) {
     this.clock = clock;
+    this.observer = observer;
+  }
+
+  @Override
+  public Observer observer() {
+    return observer;
   }
 
   @Override

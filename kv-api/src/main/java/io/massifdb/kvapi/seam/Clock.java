@@ -33,4 +33,18 @@ public interface Clock {
     /** Has no effect when the action already started. */
     void cancel();
   }
+
+  /// Where periodic tasks and retries on this clock are counted. Only a node's clock counts them.
+  default Observer observer() {
+    return Observer.NONE;
+  }
+
+  /// Hears of the work that repeats by this clock. It must not block.
+  interface Observer {
+    Observer NONE = new Observer() {};
+
+    default void taskRan(String task, long nanos, boolean failed) {}
+
+    default void retried(String policy) {}
+  }
 }

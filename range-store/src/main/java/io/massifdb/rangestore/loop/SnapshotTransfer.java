@@ -5,6 +5,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.TransportException;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.rangestore.snapshot.SnapshotAnswer;
 import io.massifdb.rangestore.snapshot.SnapshotChunks;
 import io.massifdb.rangestore.snapshot.SnapshotCodec;
@@ -26,7 +27,8 @@ final class SnapshotTransfer {
   private static final int UNANSWERED_MAX = 2;
   private static final int FRUITLESS_ATTEMPTS_MAX = 5;
   private static final int BEGIN_TIMEOUT_DIVISOR = 10;
-  private static final Duration PAUSE = Duration.ofMillis(300);
+  private static final Backoff RETRY =
+      Backoff.constant("snapshot-transfer", Duration.ofMillis(300));
   private static final Duration LOOK = Duration.ofMillis(200);
 
   /** The transfer cannot go on from where it is. */
@@ -89,7 +91,7 @@ final class SnapshotTransfer {
           throw new GivenUp(String.valueOf(e.getMessage()));
         }
       }
-      loop.seams().clock().sleep(PAUSE);
+      RETRY.pause(loop.seams().clock());
     }
   }
 

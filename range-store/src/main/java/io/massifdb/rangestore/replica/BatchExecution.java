@@ -17,6 +17,7 @@ import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.kvapi.trace.Span;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * Confined to the request's thread.
  */
 final class BatchExecution {
-  private static final Duration PAUSE = Duration.ofMillis(2);
+  private static final Backoff RETRY = Backoff.constant("batch-evaluation", Duration.ofMillis(2));
 
   /** Long enough to take the lock of a holder that stays. */
   private static final Duration GIVE_WAY_MAX = Duration.ofMillis(300);
@@ -152,7 +153,7 @@ final class BatchExecution {
               return new BatchResult.Unavailable("the range did not come to rest");
             }
             if (again.pauses()) {
-              replica.services().clock().sleep(PAUSE);
+              RETRY.pause(replica.services().clock());
             }
           }
         }

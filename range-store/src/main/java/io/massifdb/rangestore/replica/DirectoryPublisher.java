@@ -10,6 +10,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -29,8 +30,8 @@ public final class DirectoryPublisher {
 
   private static final Duration BUDGET = Duration.ofSeconds(2);
   private static final int PAGE = 100;
-  private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
-  private static final Duration PAUSE_LAST = Duration.ofSeconds(5);
+  private static final Backoff RETRY =
+      Backoff.exponential("range-directory", Duration.ofMillis(50), Duration.ofSeconds(5));
 
   private final KvSender sender;
   private final Clock clock;
@@ -44,12 +45,9 @@ public final class DirectoryPublisher {
   public void publish(List<RangeDescriptor> descriptors, BooleanSupplier wanted)
       throws InterruptedException {
     for (RangeDescriptor descriptor : descriptors) {
-      Duration pause = PAUSE_FIRST;
-      while (wanted.getAsBoolean() && !(isListed(descriptor) && isListedInside(descriptor))) {
-        clock.sleep(pause);
-        Duration doubled = pause.multipliedBy(2);
-        pause = doubled.compareTo(PAUSE_LAST) < 0 ? doubled : PAUSE_LAST;
-      }
+      RETRY.await(
+          clock,
+          () -> !wanted.getAsBoolean() || (isListed(descriptor) && isListedInside(descriptor)));
     }
   }
 

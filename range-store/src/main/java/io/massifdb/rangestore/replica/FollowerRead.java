@@ -11,6 +11,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.evaluation.AnswerPage;
 import io.massifdb.rangestore.evaluation.ScanOutput;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * S; one resolved after the second is not found in the snapshot, but its version is.
  */
 final class FollowerRead {
-  private static final Duration POLL = Duration.ofMillis(5);
+  private static final Backoff POLL = Backoff.constant("follower-read", Duration.ofMillis(5));
   private static final Duration CATCH_UP = Duration.ofMillis(500);
 
   private final Replica replica;
@@ -128,10 +129,7 @@ final class FollowerRead {
       return false;
     }
     Deadline caughtUp = Deadline.in(replica.services().clock(), deadline.remainingUpTo(CATCH_UP));
-    while (!reaches(at) && !caughtUp.hasPassed()) {
-      replica.services().clock().sleep(POLL);
-    }
-    return reaches(at);
+    return POLL.await(caughtUp, () -> reaches(at));
   }
 
   private boolean reaches(Timestamp at) {

@@ -5,6 +5,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.changes.ChangeLog;
 import io.massifdb.rangestore.changes.IntentWalk;
@@ -63,9 +64,9 @@ final class IntentClearance {
   /** Returns the leading part of the spans that it has cleared; null if the deadline came first. */
   @Nullable KeySpans clear(KeySpans spans) throws InterruptedException {
     KeySpans page = spans;
-    Duration pause = Duration.ZERO;
+    Backoff backoff = new Backoff("change-intents", this::pauseAfter);
     Deadline inquiry = Deadline.in(services.clock(), replica.settings().holderInquiry());
-    while (true) {
+    for (int attempt = 1; ; attempt++) {
       IntentWalk walk = new IntentWalk(replica.reader(), upTo, quiet, watched, this::hasEnded);
       page = walk.over(page);
       List<Met> met = new ArrayList<>(walk.met());
@@ -81,11 +82,14 @@ final class IntentClearance {
       if (deadline.hasPassed()) {
         return null;
       }
-      services.clock().sleep(pause);
-      pause =
-          Collections.min(
-              List.of(pause.multipliedBy(2).plus(PAUSE_MIN), replica.settings().waitRound()));
+      backoff.pause(services.clock(), attempt);
     }
+  }
+
+  /// The second look follows at once, because the first has settled what it could.
+  private Duration pauseAfter(int attempt) {
+    Duration growing = PAUSE_MIN.multipliedBy((1L << Math.min(attempt - 1, 30)) - 1);
+    return Collections.min(List.of(growing, replica.settings().waitRound()));
   }
 
   private boolean isPassed(Met met) {

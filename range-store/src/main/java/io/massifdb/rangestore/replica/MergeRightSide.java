@@ -4,6 +4,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
@@ -24,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** What the right side of a merge does when the left one asks; see {@link MergeExecution}. */
 final class MergeRightSide {
-  private static final Duration POLL = Duration.ofMillis(2);
+  private static final Backoff POLL = Backoff.constant("merge-confirmation", Duration.ofMillis(2));
 
   private final Replica replica;
   private final Applier applier;
@@ -84,7 +85,7 @@ final class MergeRightSide {
       if (deadline.hasPassed() || replica.isDestroyed()) {
         return refused("not frozen here yet");
       }
-      replica.services().clock().sleep(POLL);
+      POLL.pause(replica.services().clock());
     }
     replica.services().engine().flush();
     return done();

@@ -9,6 +9,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
@@ -37,7 +38,7 @@ public final class RangeSize {
   /** A writer waits at most this long for each batch: it is slowed, and never fails for it. */
   private static final Duration BACKPRESSURE_MAX = Duration.ofSeconds(1);
 
-  private static final Duration POLL = Duration.ofMillis(10);
+  private static final Backoff POLL = Backoff.constant("split-backpressure", Duration.ofMillis(10));
 
   private static final long MEASURED_VERSIONS_MAX = 500_000;
 
@@ -176,10 +177,7 @@ public final class RangeSize {
     Clock clock = replica.services().clock();
     // Half of the budget stays for the write itself.
     Duration wait = deadline.remainingUpTo(BACKPRESSURE_MAX.multipliedBy(2)).dividedBy(2);
-    Deadline until = Deadline.in(clock, wait);
-    while (!until.hasPassed() && replica.host().isOverdueForSplit(replica)) {
-      clock.sleep(until.remainingUpTo(POLL));
-    }
+    POLL.await(Deadline.in(clock, wait), () -> !replica.host().isOverdueForSplit(replica));
   }
 
   /** Others may wait for a transaction that has a record, so its end is never delayed. */

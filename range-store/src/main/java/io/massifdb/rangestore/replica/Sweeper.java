@@ -3,6 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * collection's back would outlive the deletion that hides it. Thread-safe.
  */
 final class Sweeper {
-  private static final Duration POLL = Duration.ofMillis(5);
+  private static final Backoff POLL = Backoff.constant("range-sweep", Duration.ofMillis(5));
   private static final long PAUSE_NANOS_MIN = 1_000_000;
   private static final long PAUSE_NANOS_MAX = 100_000_000;
 
@@ -55,7 +56,7 @@ final class Sweeper {
     try {
       Sweep sweep;
       while ((sweep = tryBegin()) == null && !deadline.hasPassed()) {
-        clock.sleep(POLL);
+        POLL.pause(clock);
       }
       return sweep;
     } finally {

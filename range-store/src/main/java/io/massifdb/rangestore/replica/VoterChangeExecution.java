@@ -6,6 +6,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.raft.PeerProgress;
 import io.massifdb.rangestore.lease.Heirs;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * removes itself: it hands over, and the next one does the work.
  */
 final class VoterChangeExecution {
-  private static final Duration POLL = Duration.ofMillis(20);
+  private static final Backoff POLL = Backoff.constant("voter-change", Duration.ofMillis(20));
 
   /** So long a new member may be silent: then its node is taken for dead, and others may decide. */
   private static final Duration SILENCE = Duration.ofSeconds(20);
@@ -59,7 +60,7 @@ final class VoterChangeExecution {
       if (deadline.hasPassed()) {
         return refused(Answer.Reason.DEADLINE, "the members of the range still change");
       }
-      replica.services().clock().sleep(POLL);
+      POLL.pause(replica.services().clock());
     }
   }
 

@@ -58,7 +58,7 @@ public record NodeSeams(
    */
   NodeSeams under(Admission admission, Metrics metrics) {
     return new NodeSeams(
-        new AdmittingClock(clock),
+        new AdmittingClock(clock, metrics),
         random,
         new AdmittingScheduler(scheduler, admission),
         new CountingTransport(transport, clock, metrics),

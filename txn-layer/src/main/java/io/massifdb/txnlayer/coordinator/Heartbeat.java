@@ -5,6 +5,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.TransactionAbortedException;
 import io.massifdb.txnlayer.TransactionCancelledException;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Heartbeat implements AutoCloseable {
   private static final Duration BUDGET = Duration.ofSeconds(5);
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Backoff RETRY = Backoff.constant("heartbeat", Duration.ofMillis(20));
 
   private final Gateway gateway;
   private final Key anchor;
@@ -100,8 +101,8 @@ final class Heartbeat implements AutoCloseable {
       if (beatCancellably(deadline, cancellation)) {
         return;
       }
-      if (!isTrusted() && !isAborted()) {
-        pause();
+      if (!isTrusted() && !isAborted() && !RETRY.tryPause(gateway.clock())) {
+        throw new TransactionCancelledException("interrupted");
       }
     }
   }
@@ -112,15 +113,6 @@ final class Heartbeat implements AutoCloseable {
       return !cancellation.isCancelled() && beat(deadline.remaining());
     } finally {
       Cancellation.exit(cancellation);
-    }
-  }
-
-  private void pause() {
-    try {
-      gateway.clock().sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new TransactionCancelledException("interrupted");
     }
   }
 

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.Fate;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
@@ -33,7 +34,8 @@ import java.util.List;
  * Not subject to cancellation: once a commit may have happened its fate is found out.
  */
 final class OwnRecord {
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Backoff RETRY =
+      Backoff.constant("transaction-record", Duration.ofMillis(50));
   private static final Duration ROUND = Duration.ofSeconds(5);
 
   private final Gateway gateway;
@@ -54,7 +56,7 @@ final class OwnRecord {
     Fate fate = new Fate.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
       fate = abortOnce(deadline.remaining());
-      if (!(fate instanceof Fate.Unknown) || !pause(deadline)) {
+      if (!(fate instanceof Fate.Unknown) || !RETRY.tryPause(deadline, 1)) {
         return fate;
       }
     }
@@ -94,7 +96,7 @@ final class OwnRecord {
     Fate fate = new Fate.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
       fate = recoverOnce(deadline.remainingUpTo(ROUND));
-      if (!(fate instanceof Fate.Unknown) || !pause(deadline)) {
+      if (!(fate instanceof Fate.Unknown) || !RETRY.tryPause(deadline, 1)) {
         return fate;
       }
     }
@@ -156,15 +158,5 @@ final class OwnRecord {
 
   private Deadline deadline() {
     return Deadline.in(gateway.clock(), gateway.limits().recoveryBudget());
-  }
-
-  private boolean pause(Deadline deadline) {
-    try {
-      gateway.clock().sleep(deadline.remainingUpTo(PAUSE));
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 }

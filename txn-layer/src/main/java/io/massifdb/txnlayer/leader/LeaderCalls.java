@@ -6,6 +6,7 @@ import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.codec.MalformedMessageException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.routing.PeerWatch;
 import io.massifdb.txnlayer.routing.RangeCache;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderCalls {
   private static final Duration CALL_MAX = Duration.ofMillis(800);
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Backoff RETRY =
+      Backoff.constant("system-leaseholder", Duration.ofMillis(20));
 
   private final Transport transport;
   private final Transport.Channel channel;
@@ -68,13 +70,13 @@ public final class LeaderCalls {
           boolean news = hint != null && !hint.equals(node);
           cache.noteLeaseholder(system.descriptor(), news ? hint : null);
           if (!news) {
-            clock.sleep(deadline.remainingUpTo(PAUSE));
+            RETRY.pause(deadline, 1);
           }
         }
         case LeaderReply.Unavailable _ -> {
           turn.incrementAndGet();
           cache.noteLeaseholder(system.descriptor(), null);
-          clock.sleep(deadline.remainingUpTo(PAUSE));
+          RETRY.pause(deadline, 1);
         }
       }
     }

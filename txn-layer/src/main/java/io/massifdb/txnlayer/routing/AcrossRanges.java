@@ -54,7 +54,7 @@ final class AcrossRanges {
     for (int i = 0; i < requests.size(); i++) {
       open.add(new Piece(i, requests.get(i)));
     }
-    Backoff backoff = sender.backoff();
+    SendRetries retries = sender.retries();
     while (!open.isEmpty()) {
       List<List<Piece>> batches;
       try {
@@ -65,7 +65,7 @@ final class AcrossRanges {
       }
       open = sendAll(batches);
       // What is cut anew may meet the same stale knowledge again, until somebody learns better.
-      if (!open.isEmpty() && !backoff.shortPause(deadline, cancellation)) {
+      if (!open.isEmpty() && !retries.shortPause(deadline, cancellation)) {
         refuse(open, "the ranges change");
         break;
       }

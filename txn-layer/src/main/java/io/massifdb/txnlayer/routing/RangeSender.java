@@ -17,6 +17,7 @@ import io.massifdb.kvapi.port.RangeClient;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.RequestCost;
 import java.time.Duration;
@@ -62,7 +63,7 @@ public final class RangeSender implements KvSender {
   private final RangeDirectory directory;
   private final Fanout fanout;
   private final WriteGate writeGate = new WriteGate();
-  private final Backoff.Source backoffs;
+  private final Backoff backoff;
   private final Map<TransactionId, List<Consumer<RequestCost>>> observers =
       new ConcurrentHashMap<>();
 
@@ -90,7 +91,7 @@ public final class RangeSender implements KvSender {
     this.clock = clock;
     this.cache = cache;
     this.fanout = new Fanout(scheduler);
-    this.backoffs = new Backoff.Source(clock, random);
+    this.backoff = SendRetries.growing(random);
     this.directory = new RangeDirectory(cache, clock, this::lastMeta);
   }
 
@@ -125,8 +126,8 @@ public final class RangeSender implements KvSender {
         });
   }
 
-  Backoff backoff() {
-    return backoffs.start();
+  SendRetries retries() {
+    return new SendRetries(backoff);
   }
 
   public Fanout fanout() {
@@ -229,14 +230,14 @@ public final class RangeSender implements KvSender {
 
   private RangeLocation located(
       Lookup lookup, Deadline deadline, @Nullable Cancellation cancellation) {
-    Backoff backoff = backoffs.start();
+    SendRetries retries = retries();
     Cancellation.enter(cancellation);
     try {
       while (true) {
         try {
           return lookup.find();
         } catch (RangeDirectory.Unreachable e) {
-          if (!backoff.pause(deadline, cancellation)) {
+          if (!retries.pause(deadline, cancellation)) {
             throw new RoutingUnavailableException(e.getMessage());
           }
         }
@@ -269,7 +270,7 @@ public final class RangeSender implements KvSender {
     private final List<Request> requests;
     private final Deadline deadline;
     private final @Nullable Cancellation cancellation;
-    private final Backoff backoff = backoffs.start();
+    private final SendRetries retries = retries();
     private final RangeClient.Tries tries = client.tries();
     private final boolean idempotent;
     private @Nullable RangeDescriptor lastRange;
@@ -319,7 +320,7 @@ public final class RangeSender implements KvSender {
           location = directory.locate(requests.getFirst().span().start(), deadline);
         } catch (RangeDirectory.Unreachable e) {
           trouble = String.valueOf(e.getMessage());
-          backoff.pause(deadline, cancellation);
+          retries.pause(deadline, cancellation);
           continue;
         }
         if (!fits(location.descriptor())) {
@@ -373,7 +374,7 @@ public final class RangeSender implements KvSender {
       if (node == null) {
         trouble = "range " + range.id() + " lists no replica";
         cache.evict(range);
-        backoff.pause(deadline, cancellation);
+        retries.pause(deadline, cancellation);
         return null;
       }
       Duration wait = deadline.remainingUpTo(TRY_BUDGET);
@@ -445,7 +446,7 @@ public final class RangeSender implements KvSender {
             && idempotent) {
           trouble = message;
           waitedInRange = true;
-          backoff.shortPause(deadline, cancellation);
+          retries.shortPause(deadline, cancellation);
           return null; // the range's limit ended, perhaps not ours: nothing was done, wait on
         }
       }
@@ -470,7 +471,7 @@ public final class RangeSender implements KvSender {
       if (hint != null && !hint.equals(node)) {
         RangeLocation now = cache.find(requests.getFirst().span().start());
         cache.noteLeaseholder(now == null ? range : now.descriptor(), hint);
-        backoff.shortPause(deadline, cancellation);
+        retries.shortPause(deadline, cancellation);
       } else {
         elsewhere(range);
       }
@@ -486,7 +487,7 @@ public final class RangeSender implements KvSender {
       }
       cache.evict(range);
       current.forEach(cache::insert);
-      backoff.shortPause(deadline, cancellation);
+      retries.shortPause(deadline, cancellation);
     }
 
     private void elsewhere(RangeDescriptor range) {
@@ -498,9 +499,9 @@ public final class RangeSender implements KvSender {
         if (range.replicas().stream().allMatch(it -> it.learner() || silent.contains(it.node()))) {
           cache.evict(range); // only the directory can tell that the range lives elsewhere now
         }
-        backoff.pause(deadline, cancellation);
+        retries.pause(deadline, cancellation);
       } else {
-        backoff.shortPause(deadline, cancellation);
+        retries.shortPause(deadline, cancellation);
       }
     }
 

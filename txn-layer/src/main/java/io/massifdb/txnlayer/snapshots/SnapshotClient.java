@@ -6,6 +6,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.task.Deadline;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.txnlayer.coordinator.TransactionRegistry;
 import io.massifdb.txnlayer.leader.LeaderCalls;
 import io.massifdb.txnlayer.leader.LeaderReply;
@@ -13,6 +14,8 @@ import io.massifdb.txnlayer.leader.MessageCodec;
 import io.massifdb.txnlayer.routing.RangeCache;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A gateway's part: registers the oldest begin and snapshot of its transactions beside the oracle,
@@ -21,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotClient.class);
   private static final int RENEWALS_PER_LEASE = 4;
 
   private final Transport transport;
   private final Clock clock;
   private final TransactionRegistry registry;
   private final LeaderCalls leader;
-  private final Duration renewal;
-  private volatile boolean closed;
+  private final PeriodicTask renewals;
 
   /**
    * @param length how long a registration counts
@@ -43,7 +46,14 @@ public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
     this.transport = transport;
     this.clock = clock;
     this.registry = registry;
-    this.renewal = length.dividedBy(RENEWALS_PER_LEASE);
+    Duration renewal = length.dividedBy(RENEWALS_PER_LEASE);
+    renewals =
+        new PeriodicTask(
+            "protected-snapshots",
+            clock,
+            () -> renewal,
+            () -> oldestNeeded(renewal),
+            e -> LOG.warn("the oldest snapshot of this node was not registered", e));
     leader =
         new LeaderCalls(
             transport,
@@ -55,23 +65,13 @@ public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
 
   /** Registers from now on, until {@link #close}. */
   public void start(Scheduler scheduler) {
-    scheduler.spawn("protected snapshots", scheduler.vital(this::renew));
+    renewals.wake();
+    renewals.start(scheduler);
   }
 
   @Override
   public void close() {
-    closed = true;
-  }
-
-  private void renew() {
-    try {
-      while (!closed) {
-        oldestNeeded(renewal);
-        clock.sleep(renewal);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    renewals.close();
   }
 
   @Override
