@@ -3,8 +3,10 @@ package io.massifdb.systemcatalog.pgcatalog;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.function.Supplier;
 
 /// `pg_catalog.pg_authid`: the roles with their password verifiers. As in PostgreSQL only a
 /// superuser sees them.
@@ -13,13 +15,12 @@ public final class PgAuthid extends ListedTable {
     super("pg_authid");
   }
 
-  static void requireSuperuser(String table, DatabaseView database) {
+  static void requireSuperuser(String table, SystemContext context) {
     boolean allowed =
-        database
-            .context()
+        context
             .rights()
             .catalog()
-            .role(database.context().currentUser())
+            .role(context.currentUser())
             .map(RoleDescriptor::superuser)
             .orElse(false);
     if (!allowed) {
@@ -28,8 +29,12 @@ public final class PgAuthid extends ListedTable {
   }
 
   @Override
+  public void requireReader(Supplier<SystemContext> context) {
+    requireSuperuser(name(), context.get());
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    requireSuperuser(name(), database);
     for (RoleDescriptor role : database.catalog().allRoles()) {
       rows.add()
           .set("oid", role.id())

@@ -2,8 +2,10 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.function.Supplier;
 
 /// `pg_catalog.pg_shadow`: the roles that can log in, with their password verifiers. As in
 /// PostgreSQL only a superuser sees them.
@@ -13,8 +15,12 @@ public final class PgShadow extends ListedTable {
   }
 
   @Override
+  public void requireReader(Supplier<SystemContext> context) {
+    PgAuthid.requireSuperuser(name(), context.get());
+  }
+
+  @Override
   public void fill(RowSet rows, DatabaseView database) {
-    PgAuthid.requireSuperuser(name(), database);
     for (RoleDescriptor role : database.catalog().roles()) {
       if (role.login()) {
         rows.add()

@@ -4,7 +4,9 @@ import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// A table about something that MassifDB does not have: triggers, policies, publications ...
 public final class EmptyTable extends ListedTable {
@@ -26,11 +28,15 @@ public final class EmptyTable extends ListedTable {
   }
 
   @Override
-  public void fill(RowSet rows, DatabaseView database) {
+  public void requireReader(Supplier<SystemContext> context) {
     if (name().equals("pg_largeobject")
-        && !database.context().rights().has(PredefinedRole.READ_ALL_DATA)) {
+        && !context.get().rights().has(PredefinedRole.READ_ALL_DATA)) {
       throw Rights.denied("table", name());
     }
+  }
+
+  @Override
+  public void fill(RowSet rows, DatabaseView database) {
     if (UNTRACKED.contains(name())) {
       database.state().report(Ignored.UNTRACKED_TABLE.of(name()));
     }

@@ -4,6 +4,7 @@ import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A computed table of `pg_catalog` or `information_schema`. Implementations are thread-safe.
@@ -18,6 +19,10 @@ public interface SystemTable {
   default List<SystemColumn> columns() {
     return relation().columns();
   }
+
+  /// Fails with 42501 unless the current user may read the table. A statement asks when it starts,
+  /// so it fails even if it would read no row. The methods that return rows do not ask again.
+  default void requireReader(Supplier<SystemContext> context) {}
 
   /// All rows for the database of the context. Values stand in the order of the columns, as Java
   /// objects of the class that module `expression` prescribes for each type; null is SQL's NULL.

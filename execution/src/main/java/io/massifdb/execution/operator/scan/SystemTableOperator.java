@@ -36,6 +36,10 @@ public final class SystemTableOperator implements Operator {
     this.scope = scope;
     this.plan = plan;
     this.context = context;
+    context
+        .systemTables()
+        .find(plan.schema(), plan.table())
+        .ifPresent(table -> table.requireReader(context.system()));
   }
 
   @Override

@@ -5,9 +5,7 @@ import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.vector.Batch;
-import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.PhysicalPlan.Limit;
 import org.jspecify.annotations.Nullable;
 
@@ -40,20 +38,10 @@ public final class LimitOperator implements Operator {
             plan.limit(), SqlState.INVALID_ROW_COUNT_IN_LIMIT_CLAUSE, "LIMIT", context);
     toDeliver = limit < 0 ? Long.MAX_VALUE : limit;
     last = null;
-    if (needsInput(toDeliver, plan.input())) {
+    // Opening an input can take all its work, as for a sort, so LIMIT 0 leaves it closed.
+    if (toDeliver > 0) {
       input.open();
     }
-  }
-
-  /// Opening an input can take all its work, as for a sort, so `LIMIT 0` leaves it closed. System
-  /// tables are the exception, since they check the privileges of their reader when they open.
-  public static boolean needsInput(long limit, PhysicalPlan input) {
-    return limit != 0 || readsSystemTable(input);
-  }
-
-  private static boolean readsSystemTable(PhysicalPlan plan) {
-    return plan instanceof PhysicalPlan.SystemTableScan
-        || Each.any(plan.children(), LimitOperator::readsSystemTable);
   }
 
   @Override

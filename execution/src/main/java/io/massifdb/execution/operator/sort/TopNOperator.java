@@ -66,7 +66,7 @@ public final class TopNOperator implements Operator {
 
   private RowStore collect(long wanted) {
     RowStore rows = new RowStore(plan.types(), context.memory());
-    if (!LimitOperator.needsInput(wanted, plan.input())) {
+    if (wanted == 0) {
       return rows;
     }
     long threshold = wanted > Integer.MAX_VALUE / 2 ? Long.MAX_VALUE : Math.max(wanted * 2, 4096);
