@@ -3,8 +3,16 @@ package io.massifdb.distribution;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.graph.GraphBuilder;
+import com.google.common.graph.Graphs;
+import com.google.common.graph.MutableGraph;
+import com.google.common.io.Resources;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.massifdb.sqlengine.session.services.SqlServices;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,6 +23,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Who may import whom, and who may touch which library. */
 class LayerTest {
+  private static final String CYCLE_EXCEPTIONS = "packages-in-cycles.txt";
+  private static final int CYCLE_EXCEPTIONS_MAX = 40;
+
+  /// The classes that build the parts of the SQL engine and hand each one what it needs.
+  private static final Set<String> WIRING =
+      Set.of(
+          "io.massifdb.server.node.Node",
+          "io.massifdb.server.node.SqlPart",
+          "io.massifdb.sqlengine.session.Session");
+
   static Set<String> modules() {
     return Arrows.modules();
   }
@@ -47,6 +65,69 @@ class LayerTest {
     String target =
         Arrows.moduleOf(dependency.getTargetClass().getBaseComponentType().getPackageName());
     return !target.isEmpty() && !allowed.contains(target);
+  }
+
+  @Test
+  void onlyListedPackagesLieInCycles() throws IOException {
+    Set<String> inCycles = packagesInCycles();
+    List<String> listed = cycleExceptions();
+    assertThat(inCycles)
+        .as("packages in cycles; remove the import that closes one")
+        .isSubsetOf(listed);
+    assertThat(listed)
+        .as("delete packages in no cycle from " + CYCLE_EXCEPTIONS)
+        .isSubsetOf(inCycles);
+  }
+
+  @Test
+  void theListOfCyclesOnlyShrinks() throws IOException {
+    assertThat(cycleExceptions())
+        .doesNotHaveDuplicates()
+        .hasSizeLessThanOrEqualTo(CYCLE_EXCEPTIONS_MAX)
+        .noneMatch(name -> Set.of("sqlengine", "ddl", "execution").contains(Arrows.moduleOf(name)));
+  }
+
+  private static List<String> cycleExceptions() throws IOException {
+    return Resources.readLines(Resources.getResource(CYCLE_EXCEPTIONS), StandardCharsets.UTF_8)
+        .stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .toList();
+  }
+
+  private static Set<String> packagesInCycles() {
+    MutableGraph<String> imports = GraphBuilder.directed().build();
+    for (JavaClass type : ProductionClasses.all()) {
+      for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+        JavaClass target = dependency.getTargetClass().getBaseComponentType();
+        if (!isGenerated(type)
+            && !isGenerated(target)
+            && target.getPackageName().startsWith("io.massifdb.")
+            && !target.getPackageName().equals(type.getPackageName())) {
+          imports.putEdge(type.getPackageName(), target.getPackageName());
+        }
+      }
+    }
+    assertThat(imports.nodes()).as("all packages were read").hasSizeGreaterThan(200);
+    Set<String> inCycles = new TreeSet<>();
+    for (String name : imports.nodes()) {
+      if (Graphs.reachableNodes(imports, name).stream()
+          .anyMatch(reached -> imports.hasEdgeConnecting(reached, name))) {
+        inCycles.add(name);
+      }
+    }
+    return inCycles;
+  }
+
+  /// A class that holds all services hides which of them it needs.
+  @Test
+  void onlyWiringNamesSqlServices() {
+    Set<String> users = new TreeSet<>();
+    ProductionClasses.all()
+        .get(SqlServices.class)
+        .getDirectDependenciesToSelf()
+        .forEach(dependency -> users.add(topLevel(dependency.getOriginClass()).getName()));
+    users.remove(SqlServices.class.getName());
+    assertThat(users).as("pass the services that a class needs").isSubsetOf(WIRING);
   }
 
   @Test
