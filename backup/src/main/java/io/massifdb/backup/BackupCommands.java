@@ -15,6 +15,7 @@ import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -28,37 +29,38 @@ public final class BackupCommands implements BackupStatements {
   }
 
   @Override
-  public List<Column> columns(Statement.JobStatement statement) {
+  public List<Column> columns(JobStatement statement) {
     return switch (statement) {
-      case Statement.Backup _ -> BackupCommand.COLUMNS;
-      case Statement.ShowBackups _ -> ShowBackupCommand.CHAIN_COLUMNS;
-      case Statement.ShowBackup _ -> ShowBackupCommand.OBJECT_COLUMNS;
-      case Statement.Restore _ -> RestoreCommand.COLUMNS;
-      case Statement.ScheduleStatement schedule -> ScheduleCommands.columns(schedule);
-      case Statement.ControlJob _ -> List.of();
+      case JobStatement.Backup _ -> BackupCommand.COLUMNS;
+      case JobStatement.ShowBackups _ -> ShowBackupCommand.CHAIN_COLUMNS;
+      case JobStatement.ShowBackup _ -> ShowBackupCommand.OBJECT_COLUMNS;
+      case JobStatement.Restore _ -> RestoreCommand.COLUMNS;
+      case JobStatement.ScheduleStatement schedule -> ScheduleCommands.columns(schedule);
+      case JobStatement.ControlJob _ -> List.of();
     };
   }
 
   @Override
   public void run(
-      Statement.JobStatement statement,
+      JobStatement statement,
       SessionContext session,
       JobArguments arguments,
       JobRows rows,
       UnaryOperator<Job> await) {
     BackupCommand command = new BackupCommand(session, services, await);
     switch (statement) {
-      case Statement.Backup backup -> command.run(backup, arguments, rows);
-      case Statement.ShowBackups show ->
+      case JobStatement.Backup backup -> command.run(backup, arguments, rows);
+      case JobStatement.ShowBackups show ->
           new ShowBackupCommand(services.backups(), arguments, rows).chains(show);
-      case Statement.ShowBackup show ->
+      case JobStatement.ShowBackup show ->
           new ShowBackupCommand(services.backups(), arguments, rows).objects(show);
-      case Statement.Restore restore ->
+      case JobStatement.Restore restore ->
           new RestoreCommand(session, services, restore, arguments).run(rows, await);
-      case Statement.ScheduleStatement schedule ->
+      case JobStatement.ScheduleStatement schedule ->
           new ScheduleCommands(services, arguments, rows)
               .run(schedule, backup -> command.request(backup, arguments));
-      case Statement.ControlJob _ -> throw new AssertionError("the session controls jobs itself");
+      case JobStatement.ControlJob _ ->
+          throw new AssertionError("the session controls jobs itself");
     }
   }
 

@@ -34,9 +34,10 @@ import io.massifdb.planner.statistics.TableStatistics;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import io.massifdb.systemcatalog.SystemTables;
 import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.state.SystemState;
@@ -125,9 +126,9 @@ public final class QueryHarness {
 
   private Answer run(Statement statement, @Nullable Object[] parameters) {
     return switch (statement) {
-      case Statement.CreateTable create -> createTable(create);
-      case Statement.CreateIndex create -> createIndex(create);
-      case Statement.Drop drop -> drop(drop);
+      case Ddl.CreateTable create -> createTable(create);
+      case Ddl.CreateIndex create -> createIndex(create);
+      case Ddl.Drop drop -> drop(drop);
       default -> execute(plan(statement), parameters);
     };
   }
@@ -239,7 +240,7 @@ public final class QueryHarness {
 
   // ---- definitions, as far as tests need them
 
-  private Answer createTable(Statement.CreateTable create) {
+  private Answer createTable(Ddl.CreateTable create) {
     String name = create.name().names.getLast();
     List<TableConstraint> constraints = new ArrayList<>(create.constraints());
     List<String> names = create.columns().stream().map(it -> it.name().getSimple()).toList();
@@ -272,7 +273,7 @@ public final class QueryHarness {
     }
     List<ColumnDescriptor> columns = new ArrayList<>();
     for (int i = 0; i < create.columns().size(); i++) {
-      Statement.ColumnDefinition column = create.columns().get(i);
+      Ddl.ColumnDefinition column = create.columns().get(i);
       boolean nullable = !Boolean.FALSE.equals(column.nullable()) && !keyIds.contains(i + 1);
       Statement.Expression value = column.defaultValue();
       columns.add(
@@ -301,7 +302,7 @@ public final class QueryHarness {
     return new Answer("CREATE TABLE", List.of(), List.of());
   }
 
-  private Answer drop(Statement.Drop drop) {
+  private Answer drop(Ddl.Drop drop) {
     for (SqlIdentifier name : drop.names()) {
       catalog
           .table(DATABASE, "public", name.names.getLast())
@@ -310,7 +311,7 @@ public final class QueryHarness {
     return new Answer("DROP TABLE", List.of(), List.of());
   }
 
-  private Answer createIndex(Statement.CreateIndex create) {
+  private Answer createIndex(Ddl.CreateIndex create) {
     TableDescriptor table =
         catalog
             .table(DATABASE, "public", create.table().names.getLast())
@@ -344,7 +345,7 @@ public final class QueryHarness {
     return new Answer("CREATE INDEX", List.of(), List.of());
   }
 
-  private static List<IndexColumn> indexColumns(Statement.CreateIndex create, List<Integer> ids) {
+  private static List<IndexColumn> indexColumns(Ddl.CreateIndex create, List<Integer> ids) {
     List<IndexColumn> columns = new ArrayList<>();
     for (int i = 0; i < ids.size(); i++) {
       columns.add(

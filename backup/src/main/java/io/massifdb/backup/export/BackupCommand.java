@@ -10,7 +10,7 @@ import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class BackupCommand {
     this.await = await;
   }
 
-  public void run(Statement.Backup backup, JobArguments arguments, JobRows rows) {
+  public void run(JobStatement.Backup backup, JobArguments arguments, JobRows rows) {
     arguments.requireKnown(backup.options(), PASSPHRASE, DETACHED, REVISIONS);
     boolean detached = arguments.flag(backup.options(), DETACHED, false);
     PlannedBackup planned = services.backups().plan(request(backup, arguments), services);
@@ -64,7 +64,7 @@ public final class BackupCommand {
         JobRows.time(planned.end()));
   }
 
-  public BackupRequest request(Statement.Backup backup, JobArguments arguments) {
+  public BackupRequest request(JobStatement.Backup backup, JobArguments arguments) {
     Timestamp end =
         backup.asOf() == null
             ? null
@@ -91,7 +91,7 @@ public final class BackupCommand {
 
   /** The statement with the values of its parameters, and without its secrets. */
   private static String description(
-      Statement.Backup backup,
+      JobStatement.Backup backup,
       String uri,
       @Nullable Timestamp end,
       boolean encrypted,

@@ -22,7 +22,7 @@ import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +64,7 @@ public final class ShowBackupCommand {
     this.rows = rows;
   }
 
-  public void chains(Statement.ShowBackups show) {
+  public void chains(JobStatement.ShowBackups show) {
     BackupCollection collection = new BackupCollection(backups.open(arguments.text(show.uri())));
     for (String chain : collection.chains()) {
       Work.checkpoint();
@@ -79,7 +79,7 @@ public final class ShowBackupCommand {
     }
   }
 
-  public void objects(Statement.ShowBackup show) {
+  public void objects(JobStatement.ShowBackup show) {
     arguments.requireKnown(show.options(), BackupCommand.PASSPHRASE, CHECK_FILES);
     boolean check = arguments.flag(show.options(), CHECK_FILES, false);
     Destination destination = backups.open(arguments.text(show.uri()));

@@ -38,7 +38,7 @@ import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.BackupTargets;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.TextArgument;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -72,7 +72,7 @@ public final class RestoreCommand {
 
   private final SessionContext session;
   private final BackupServices services;
-  private final Statement.Restore statement;
+  private final JobStatement.Restore statement;
   private final JobArguments arguments;
 
   /**
@@ -83,7 +83,7 @@ public final class RestoreCommand {
   public RestoreCommand(
       SessionContext session,
       BackupServices services,
-      Statement.Restore statement,
+      JobStatement.Restore statement,
       JobArguments arguments) {
     this.session = session;
     this.services = services;

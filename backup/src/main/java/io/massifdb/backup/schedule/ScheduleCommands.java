@@ -7,7 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -34,24 +34,25 @@ public final class ScheduleCommands {
     this.store = new ScheduleStore(services.transactions(), services.clock());
   }
 
-  public static List<Column> columns(Statement.ScheduleStatement statement) {
-    return statement instanceof Statement.ControlSchedule ? List.of() : ScheduleRows.COLUMNS;
+  public static List<Column> columns(JobStatement.ScheduleStatement statement) {
+    return statement instanceof JobStatement.ControlSchedule ? List.of() : ScheduleRows.COLUMNS;
   }
 
   /**
    * @param resolve says what a BACKUP statement means in this session
    */
   public void run(
-      Statement.ScheduleStatement statement, Function<Statement.Backup, BackupRequest> resolve) {
+      JobStatement.ScheduleStatement statement,
+      Function<JobStatement.Backup, BackupRequest> resolve) {
     switch (statement) {
-      case Statement.CreateSchedule create -> create(create, resolve);
-      case Statement.ShowSchedules _ -> store.all().forEach(it -> ScheduleRows.write(it, rows));
-      case Statement.ControlSchedule control -> control(control);
+      case JobStatement.CreateSchedule create -> create(create, resolve);
+      case JobStatement.ShowSchedules _ -> store.all().forEach(it -> ScheduleRows.write(it, rows));
+      case JobStatement.ControlSchedule control -> control(control);
     }
   }
 
   private void create(
-      Statement.CreateSchedule create, Function<Statement.Backup, BackupRequest> resolve) {
+      JobStatement.CreateSchedule create, Function<JobStatement.Backup, BackupRequest> resolve) {
     String name = checkName(arguments.text(create.name()));
     arguments.requireKnown(create.backup().options(), "encryption_passphrase", "revision_history");
     if (create.backup().targets().names().stream().anyMatch(SqlIdentifier::isStar)) {
@@ -104,14 +105,14 @@ public final class ScheduleCommands {
     return name;
   }
 
-  private void exists(String name, Statement.CreateSchedule create) {
+  private void exists(String name, JobStatement.CreateSchedule create) {
     skipOrFail(
         create.ifNotExists(),
         SqlState.DUPLICATE_OBJECT,
         "schedule \"" + name + "\" already exists");
   }
 
-  private void control(Statement.ControlSchedule control) {
+  private void control(JobStatement.ControlSchedule control) {
     String which = arguments.text(control.schedule());
     if (find(which).filter(schedule -> apply(control.action(), schedule.id())).isEmpty()) {
       skipOrFail(
@@ -122,7 +123,7 @@ public final class ScheduleCommands {
   }
 
   /** Returns whether the schedule was still there. */
-  private boolean apply(Statement.ControlSchedule.Verb action, long id) {
+  private boolean apply(JobStatement.ControlSchedule.Verb action, long id) {
     return switch (action) {
       case PAUSE -> store.update(id, (_, state) -> state.withPaused(true)).isPresent();
       case RESUME -> store.update(id, (_, state) -> state.withPaused(false)).isPresent();

@@ -8,6 +8,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class ScheduleOwners {
       DdlContext context,
       SchemaChange change,
       SessionTransaction transaction) {
-    if (statement instanceof Statement.Owned owned && owned.newOwner() != null) {
+    if (statement instanceof Ddl.Owned owned && owned.newOwner() != null) {
       String heir = context.roleName(owned.newOwner());
       // Handing a database's tables to an application's role must not stop the backups.
       if (context.rights().isUnrestricted() && context.rights().ofRole(heir).isUnrestricted()) {

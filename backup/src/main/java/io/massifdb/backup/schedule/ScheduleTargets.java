@@ -8,7 +8,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,7 +45,7 @@ final class ScheduleTargets {
       Schedule schedule, List<Long> left, CatalogSnapshot catalog) {
     List<String> names = new ArrayList<>();
     left.forEach(id -> catalog.relation(id).ifPresent(it -> names.add(it.name())));
-    return SqlParser.parseOne(schedule.command()).statement() instanceof Statement.Backup backup
+    return SqlParser.parseOne(schedule.command()).statement() instanceof JobStatement.Backup backup
         && Each.all(backup.targets().names(), name -> names.remove(name.names.getLast()));
   }
 }

@@ -8,7 +8,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.kvapi.settings.SettingText;
 import io.massifdb.sqlengine.statement.job.JobArguments;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ record ScheduleTiming(Schedule.Timing timing, long firstRunMillis) {
   private static final long DAYS_OF_MONTH = 31;
 
   static ScheduleTiming of(
-      Statement.CreateSchedule create,
+      JobStatement.CreateSchedule create,
       JobArguments arguments,
       EvaluationContext evaluation,
       long nowMillis) {

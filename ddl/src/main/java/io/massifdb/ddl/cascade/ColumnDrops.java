@@ -23,7 +23,7 @@ import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
 

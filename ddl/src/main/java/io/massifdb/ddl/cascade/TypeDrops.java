@@ -18,7 +18,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;

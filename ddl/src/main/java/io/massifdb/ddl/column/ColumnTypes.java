@@ -9,17 +9,17 @@ import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
-import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
+import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
 import java.util.List;
 
 /** Puts types where a statement has names of types. */
 public final class ColumnTypes {
   private ColumnTypes() {}
 
-  public static Statement.CreateTable resolved(Statement.CreateTable create, DdlContext context) {
-    return new Statement.CreateTable(
+  public static Ddl.CreateTable resolved(Ddl.CreateTable create, DdlContext context) {
+    return new Ddl.CreateTable(
         create.name(),
         create.ifNotExists(),
         create.temporary(),
@@ -30,10 +30,10 @@ public final class ColumnTypes {
         create.options());
   }
 
-  public static Statement.Alter resolved(Statement.Alter alter, DdlContext context) {
+  public static Ddl.Alter resolved(Ddl.Alter alter, DdlContext context) {
     List<AlterAction> actions =
         alter.actions().stream().map(action -> resolved(action, context)).toList();
-    return new Statement.Alter(alter.kind(), alter.name(), alter.ifExists(), actions);
+    return new Ddl.Alter(alter.kind(), alter.name(), alter.ifExists(), actions);
   }
 
   private static AlterAction resolved(AlterAction action, DdlContext context) {

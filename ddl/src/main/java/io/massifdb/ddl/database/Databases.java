@@ -17,8 +17,8 @@ import io.massifdb.ddl.role.Roles;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.PostgresSetting;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +50,7 @@ public final class Databases {
 
   private Databases() {}
 
-  public static SchemaChange create(Statement.CreateDatabase statement, DdlContext context) {
+  public static SchemaChange create(Ddl.CreateDatabase statement, DdlContext context) {
     String name = last(statement.name());
     if (context.catalog().database(name).isPresent()) {
       throw new SqlException(
@@ -139,7 +139,7 @@ public final class Databases {
    * @param value null takes it away
    */
   public static SchemaChange set(
-      Statement.AlterSettings statement,
+      Ddl.AlterSettings statement,
       @Nullable String name,
       @Nullable String value,
       DdlContext context) {

@@ -9,9 +9,9 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.RoleKeyword;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// CREATE SCHEMA and ALTER SCHEMA.
@@ -19,7 +19,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Schemas {
   private Schemas() {}
 
-  public static SchemaChange create(Statement.CreateSchema statement, DdlContext context) {
+  public static SchemaChange create(Ddl.CreateSchema statement, DdlContext context) {
     SqlIdentifier given = statement.name();
     SqlIdentifier role = statement.owner();
     // A trusted user may name itself although it has no role.

@@ -21,7 +21,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class DefaultGrants {
   private DefaultGrants() {}
 
-  public static SchemaChange alter(Statement.GrantByDefault statement, DdlContext context) {
+  public static SchemaChange alter(Ddl.GrantByDefault statement, DdlContext context) {
     Kind kind = Kind.valueOf(statement.grant().objectKind().toUpperCase(Locale.ROOT));
     if (kind == Kind.SCHEMA && !statement.schemas().isEmpty()) {
       throw new SqlException(
@@ -74,7 +74,7 @@ public final class DefaultGrants {
       String owner,
       long schemaId,
       Kind kind,
-      Statement.Grant grant,
+      Ddl.Grant grant,
       DdlContext context) {
     long roleId = context.role(owner).id();
     List<DefaultPrivileges> result = new ArrayList<>(all);

@@ -22,8 +22,8 @@ import io.massifdb.ddl.grant.GrantAuthority.Wanted;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.GrantedPrivilege;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -61,18 +61,18 @@ public final class Grants {
           "set",
           "rule");
 
-  private final Statement.Grant statement;
+  private final Ddl.Grant statement;
   private final DdlContext context;
   private final GrantAuthority authority;
 
-  private Grants(Statement.Grant statement, DdlContext context, GrantAuthority authority) {
+  private Grants(Ddl.Grant statement, DdlContext context, GrantAuthority authority) {
     this.statement = statement;
     this.context = context;
     this.authority = authority;
   }
 
   public static SchemaChange grant(
-      Statement.Grant statement, DdlContext context, GrantAuthority authority) {
+      Ddl.Grant statement, DdlContext context, GrantAuthority authority) {
     return new Grants(statement, context, authority).run();
   }
 
@@ -83,7 +83,7 @@ public final class Grants {
    * @param everywhere false for those of one schema, which only add to what the owner has
    */
   static List<Privilege> changed(
-      Statement.Grant statement,
+      Ddl.Grant statement,
       List<String> known,
       String owner,
       boolean everywhere,
@@ -108,7 +108,7 @@ public final class Grants {
    * @param routine null for a built-in function of that name
    */
   public static SchemaChange onRoutine(
-      Statement.Grant statement,
+      Ddl.Grant statement,
       SqlIdentifier name,
       @org.jspecify.annotations.Nullable RoutineDescriptor routine,
       DdlContext context,

@@ -8,7 +8,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.systemcatalog.builtin.BuiltInNames;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -22,7 +22,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 final class UnenforcedGrants {
   private UnenforcedGrants() {}
 
-  static SchemaChange apply(Statement.Grant statement, SqlIdentifier name, DdlContext context) {
+  static SchemaChange apply(Ddl.Grant statement, SqlIdentifier name, DdlContext context) {
     statement.grantees().stream().filter(it -> !isPublic(it)).forEach(context::roleName);
     String kind = statement.objectKind();
     return switch (kind) {
@@ -73,7 +73,7 @@ final class UnenforcedGrants {
   }
 
   private static SchemaChange function(
-      Statement.Grant statement, SqlIdentifier name, DdlContext context) {
+      Ddl.Grant statement, SqlIdentifier name, DdlContext context) {
     requirePrivilege(statement, "execute", "function");
     if (BuiltInNames.isFunction(last(name))) {
       return builtInFunctions(statement, context);
@@ -84,7 +84,7 @@ final class UnenforcedGrants {
         "function " + String.join(".", name.names) + " does not exist, skipping");
   }
 
-  private static SchemaChange builtInFunctions(Statement.Grant statement, DdlContext context) {
+  private static SchemaChange builtInFunctions(Ddl.Grant statement, DdlContext context) {
     if (revokesFromAll(statement)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
@@ -102,7 +102,7 @@ final class UnenforcedGrants {
         "privileges on " + objects + " have no effect: every role may use them");
   }
 
-  private static boolean revokesFromAll(Statement.Grant statement) {
+  private static boolean revokesFromAll(Ddl.Grant statement) {
     return statement.revoke()
         && !statement.optionOnly()
         && statement.grantees().stream().anyMatch(UnenforcedGrants::isPublic);
@@ -112,8 +112,8 @@ final class UnenforcedGrants {
     return last(grantee).equals("public");
   }
 
-  private static void requirePrivilege(Statement.Grant statement, String valid, String kind) {
-    for (Statement.GrantedPrivilege privilege : statement.privileges()) {
+  private static void requirePrivilege(Ddl.Grant statement, String valid, String kind) {
+    for (Ddl.GrantedPrivilege privilege : statement.privileges()) {
       if (!privilege.name().equals("all") && !privilege.name().equals(valid)) {
         throw new SqlException(
             SqlState.INVALID_GRANT_OPERATION,

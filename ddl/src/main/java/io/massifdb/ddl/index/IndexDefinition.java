@@ -27,6 +27,7 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.query.TargetNames;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 public final class IndexDefinition {
   private IndexDefinition() {}
 
-  public static SchemaChange create(Statement.CreateIndex statement, DdlContext context) {
+  public static SchemaChange create(Ddl.CreateIndex statement, DdlContext context) {
     TableDescriptor table = context.table(statement.table());
     context.requireOwner(table);
     return define(table, statement, null, context);
@@ -50,9 +51,9 @@ public final class IndexDefinition {
 
   /** The index of an EXCLUDE constraint. */
   public static SchemaChange exclusion(
-      TableDescriptor table, Statement.TableConstraint.Exclusion constraint, DdlContext context) {
-    Statement.CreateIndex index =
-        new Statement.CreateIndex(
+      TableDescriptor table, Ddl.TableConstraint.Exclusion constraint, DdlContext context) {
+    Ddl.CreateIndex index =
+        new Ddl.CreateIndex(
             constraint.name(),
             new SqlIdentifier(table.name(), SqlParserPos.ZERO),
             false,
@@ -69,8 +70,8 @@ public final class IndexDefinition {
 
   private static SchemaChange define(
       TableDescriptor before,
-      Statement.CreateIndex statement,
-      Statement.TableConstraint.@Nullable Exclusion exclusion,
+      Ddl.CreateIndex statement,
+      Ddl.TableConstraint.@Nullable Exclusion exclusion,
       DdlContext context) {
     TableDescriptor table = before;
     SchemaChange change = SchemaChange.of(context.catalog());
@@ -231,12 +232,12 @@ public final class IndexDefinition {
         .with(new SchemaChange.NewIndex(table.id(), index.id()));
   }
 
-  private static boolean isHash(Statement.CreateIndex statement) {
+  private static boolean isHash(Ddl.CreateIndex statement) {
     return statement.method().toLowerCase(Locale.ROOT).equals("hash");
   }
 
   /** The expression that tells the shard of a row's entry. */
-  private static String shard(TableDescriptor table, Statement.CreateIndex statement) {
+  private static String shard(TableDescriptor table, Ddl.CreateIndex statement) {
     List<String> keys = new ArrayList<>();
     for (IndexElement element : statement.elements()) {
       SqlIdentifier named = element.column();
@@ -253,7 +254,7 @@ public final class IndexDefinition {
     return HashSharding.expression(shards(statement), keys);
   }
 
-  private static int shards(Statement.CreateIndex statement) {
+  private static int shards(Ddl.CreateIndex statement) {
     String count = statement.options().get("bucket_count");
     if (count == null) {
       return Shards.COUNT;
@@ -267,7 +268,7 @@ public final class IndexDefinition {
     return Integer.parseInt(count);
   }
 
-  private static void checkSupported(Statement.CreateIndex statement) {
+  private static void checkSupported(Ddl.CreateIndex statement) {
     if (isHash(statement)) {
       if (statement.unique()) {
         throw new SqlException(

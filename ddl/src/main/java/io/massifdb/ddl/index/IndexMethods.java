@@ -12,6 +12,7 @@ import io.massifdb.expression.inverted.TermScheme;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.OperatorClasses;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class IndexMethods {
   /// @param types of the key columns
   /// @param operators of an exclusion constraint, else empty
   static @Nullable IndexMethod of(
-      Statement.CreateIndex statement,
+      Ddl.CreateIndex statement,
       List<SqlType> types,
       List<String> operators,
       CatalogExtensions extensions) {
@@ -96,7 +97,7 @@ public final class IndexMethods {
     return index.withMethod(changed);
   }
 
-  private static void checkAbilities(Statement.CreateIndex statement, boolean excludes) {
+  private static void checkAbilities(Ddl.CreateIndex statement, boolean excludes) {
     String name = statement.method();
     boolean isTree = name.endsWith("gist");
     refuse(statement.unique(), name, "unique indexes");

@@ -17,7 +17,7 @@ import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -26,17 +26,17 @@ import org.apache.calcite.sql.SqlIdentifier;
  * entries are never read, and are collected like those of a dropped index.
  */
 public final class Reindexing {
-  private final Statement.Reindex statement;
+  private final Ddl.Reindex statement;
   private final DdlContext context;
   private SchemaChange change;
 
-  private Reindexing(Statement.Reindex statement, DdlContext context) {
+  private Reindexing(Ddl.Reindex statement, DdlContext context) {
     this.statement = statement;
     this.context = context;
     this.change = SchemaChange.of(context.catalog());
   }
 
-  public static SchemaChange reindex(Statement.Reindex statement, DdlContext context) {
+  public static SchemaChange reindex(Ddl.Reindex statement, DdlContext context) {
     return new Reindexing(statement, context).compute();
   }
 

@@ -25,8 +25,8 @@ import io.massifdb.ddl.table.ForeignKeyDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -15,8 +15,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.List;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -107,8 +108,7 @@ public final class PartitionAlterations {
           AlterAction.SetNotNull _,
           AlterAction.DropExpression _ ->
           true;
-      case AlterAction.AddConstraint add ->
-          add.constraint() instanceof Statement.TableConstraint.Check;
+      case AlterAction.AddConstraint add -> add.constraint() instanceof Ddl.TableConstraint.Check;
       case AlterAction.RenameConstraint rename -> hasCheck(table, rename.constraint());
       case AlterAction.DropConstraint drop -> hasCheck(table, drop.constraint());
       default -> false;
@@ -178,8 +178,8 @@ public final class PartitionAlterations {
   }
 
   /// Without constraints, and with the parent's sequence.
-  private static Statement.ColumnDefinition inherited(
-      Statement.ColumnDefinition column, TableDescriptor table, DdlContext after) {
+  private static Ddl.ColumnDefinition inherited(
+      Ddl.ColumnDefinition column, TableDescriptor table, DdlContext after) {
     if (column.filling().isIdentity() && !table.partitioning().partitions().isEmpty()) {
       throw invalid("cannot recursively add identity column to table that has child tables");
     }
@@ -189,7 +189,7 @@ public final class PartitionAlterations {
         column.serial()
             ? SqlParser.parseExpression(requireNonNull(added.defaultSql()))
             : column.defaultValue();
-    return new Statement.ColumnDefinition(
+    return new Ddl.ColumnDefinition(
         column.name(),
         column.type(),
         false,
@@ -257,7 +257,7 @@ public final class PartitionAlterations {
   private static void requireOfWhole(
       TableDescriptor table, AlterAction action, boolean only, boolean hasPartitions) {
     if (action instanceof AlterAction.AddConstraint add
-        && add.constraint() instanceof Statement.TableConstraint.Reference reference
+        && add.constraint() instanceof Ddl.TableConstraint.Reference reference
         && (only || add.notValid())) {
       throw new SqlException(
           SqlState.WRONG_OBJECT_TYPE,
@@ -266,7 +266,7 @@ public final class PartitionAlterations {
                   only ? "use ONLY for" : "add NOT VALID", table.name(), last(reference.table())));
     }
     if (action instanceof AlterAction.AddConstraint add
-        && add.constraint() instanceof Statement.TableConstraint.UsingIndex) {
+        && add.constraint() instanceof Ddl.TableConstraint.UsingIndex) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "ALTER TABLE / ADD CONSTRAINT USING INDEX is not supported on partitioned tables");

@@ -12,6 +12,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ public final class PartitionUpkeep {
     if (tables.isEmpty()) {
       return given;
     }
-    if (statement instanceof Statement.CreateIndex create
+    if (statement instanceof Ddl.CreateIndex create
         && create.concurrently()
         && tables.getFirst().isPartitioned()) {
       throw new SqlException(
@@ -43,8 +44,8 @@ public final class PartitionUpkeep {
               + "\" concurrently");
     }
     boolean only =
-        (statement instanceof Statement.CreateIndex create && create.table() instanceof Only)
-            || (statement instanceof Statement.Alter alter && alter.name() instanceof Only);
+        (statement instanceof Ddl.CreateIndex create && create.table() instanceof Only)
+            || (statement instanceof Ddl.Alter alter && alter.name() instanceof Only);
     SchemaChange change = given;
     for (TableDescriptor found : Each.filter(tables, TableDescriptor::isPartitioned)) {
       TableDescriptor table = change.catalog().table(found.id()).orElseThrow();

@@ -18,9 +18,10 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.hash.PartitionHash;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.TableLike.Including;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.TableLike.Including;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,7 @@ public final class PartitionedTables {
 
   private PartitionedTables() {}
 
-  public static SchemaChange create(Statement.CreateTable written, DdlContext context) {
+  public static SchemaChange create(Ddl.CreateTable written, DdlContext context) {
     PartitionClauses.Of of = written.partitions().of();
     TableDescriptor parent = of == null ? null : parent(of.parent(), context);
     SchemaChange change =
@@ -72,15 +73,15 @@ public final class PartitionedTables {
   }
 
   /// A partition begins as a copy of its parent.
-  private static Statement.CreateTable like(Statement.CreateTable written, SqlIdentifier parent) {
-    Statement.TableLike like =
-        new Statement.TableLike(
+  private static Ddl.CreateTable like(Ddl.CreateTable written, SqlIdentifier parent) {
+    Ddl.TableLike like =
+        new Ddl.TableLike(
             parent,
             0,
             Set.of(
                 Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES),
             /* ofParent= */ true);
-    return new Statement.CreateTable(
+    return new Ddl.CreateTable(
         written.name(),
         written.ifNotExists(),
         written.temporary(),
@@ -92,9 +93,9 @@ public final class PartitionedTables {
   }
 
   private static TableDescriptor withOptions(
-      TableDescriptor table, List<Statement.ColumnDefinition> options) {
+      TableDescriptor table, List<Ddl.ColumnDefinition> options) {
     TableDescriptor result = table;
-    for (Statement.ColumnDefinition option : options) {
+    for (Ddl.ColumnDefinition option : options) {
       int id = column(table, option.name(), "").id();
       if (option.filling() != ColumnDescriptor.Filling.DEFAULT) {
         throw new SqlException(

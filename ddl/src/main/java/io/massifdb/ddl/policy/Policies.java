@@ -12,8 +12,8 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.PolicyStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -49,13 +49,13 @@ public final class Policies {
   }
 
   public static SchemaChange set(
-      TableDescriptor table, Statement.AlterAction.SetRowSecurity set, DdlContext context) {
+      TableDescriptor table, Ddl.AlterAction.SetRowSecurity set, DdlContext context) {
     return context.store(
         table(table).properties().security().with(set.option(), set.on()).on(table));
   }
 
   public static SchemaChange set(
-      TableDescriptor view, Statement.AlterAction.SetViewOptions set, DdlContext context) {
+      TableDescriptor view, Ddl.AlterAction.SetViewOptions set, DdlContext context) {
     if (!view.isView()) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE, "\"" + view.name() + "\" has no options of a view");

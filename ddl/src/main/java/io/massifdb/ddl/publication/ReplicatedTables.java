@@ -12,6 +12,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +27,7 @@ public final class ReplicatedTables {
 
   /// ALTER TABLE ... REPLICA IDENTITY.
   public static SchemaChange setIdentity(
-      TableDescriptor table, Statement.AlterAction.SetReplicaIdentity action, DdlContext context) {
+      TableDescriptor table, Ddl.AlterAction.SetReplicaIdentity action, DdlContext context) {
     if (action.identity() == TableReplication.Identity.INDEX) {
       requireIdentifying(table, action.index());
     }
@@ -91,9 +92,9 @@ public final class ReplicatedTables {
 
   /// Statements other than ALTER TABLE drop a column only by CASCADE.
   private static boolean cascades(Statement statement) {
-    return !(statement instanceof Statement.Alter alter)
+    return !(statement instanceof Ddl.Alter alter)
         || alter.actions().stream()
-            .anyMatch(it -> it instanceof Statement.AlterAction.DropColumn drop && drop.cascade());
+            .anyMatch(it -> it instanceof Ddl.AlterAction.DropColumn drop && drop.cascade());
   }
 
   private static TableReplication followIndex(

@@ -12,8 +12,8 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.auth.Passwords;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.RoleOptions;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -26,7 +26,7 @@ public final class Roles {
 
   /** {@code verifier} turns a password into what is stored. */
   public static SchemaChange create(
-      Statement.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
+      Ddl.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
     String name = last(statement.name());
     requireFree(name, context);
     RoleDescriptor fresh = RoleDescriptor.plain(context.newId().getAsLong(), name);
@@ -66,7 +66,7 @@ public final class Roles {
   }
 
   /** GRANT and REVOKE of roles. */
-  public static SchemaChange grant(Statement.GrantRole statement, DdlContext context) {
+  public static SchemaChange grant(Ddl.GrantRole statement, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : statement.roles()) {
       RoleDescriptor role = context.role(last(name));
@@ -80,10 +80,7 @@ public final class Roles {
   }
 
   private static SchemaChange membership(
-      Statement.GrantRole statement,
-      RoleDescriptor role,
-      RoleDescriptor member,
-      DdlContext context) {
+      Ddl.GrantRole statement, RoleDescriptor role, RoleDescriptor member, DdlContext context) {
     if (!statement.revoke()) {
       return SchemaChange.of(joined(role, member, statement.withOption(), context));
     }
@@ -183,7 +180,7 @@ public final class Roles {
   }
 
   public static SchemaChange alter(
-      Statement.AlterRole statement, DdlContext context, UnaryOperator<String> verifier) {
+      Ddl.AlterRole statement, DdlContext context, UnaryOperator<String> verifier) {
     RoleDescriptor role = context.role(context.roleName(statement.name()));
     requireUnreserved(role);
     CatalogSnapshot catalog =

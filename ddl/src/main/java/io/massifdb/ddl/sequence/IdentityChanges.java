@@ -11,8 +11,8 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -41,7 +41,7 @@ public final class IdentityChanges {
     SchemaDescriptor schema = context.catalog().schema(table.schemaId()).orElseThrow();
     SequenceDescriptor sequence =
         Sequences.ofColumn(
-            new Statement.ColumnDefinition(
+            new Ddl.ColumnDefinition(
                 add.column(),
                 column.type(),
                 true,
@@ -75,7 +75,7 @@ public final class IdentityChanges {
     if (filling != null) {
       changed = table.withColumn(column.id(), it -> it.withFilling(filling));
     }
-    Statement.SequenceOptions options = set.sequence();
+    Ddl.SequenceOptions options = set.sequence();
     SchemaChange restarts = SchemaChange.of(catalog);
     if (options != null
         && catalog.relation(column.ownedSequenceId()).orElse(null)

@@ -15,8 +15,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.SequenceOptions;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.SequenceOptions;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sequences {
   private Sequences() {}
 
-  public static SchemaChange create(Statement.CreateSequence statement, DdlContext given) {
+  public static SchemaChange create(Ddl.CreateSequence statement, DdlContext given) {
     DdlContext context = given.forCreating(statement.name(), statement.temporary());
     SchemaDescriptor schema = context.targetSchema(statement.name());
     String name = last(statement.name());
@@ -49,7 +49,7 @@ public final class Sequences {
 
   /** The sequence of a serial or identity column. */
   public static SequenceDescriptor ofColumn(
-      Statement.ColumnDefinition column,
+      Ddl.ColumnDefinition column,
       SchemaDescriptor schema,
       String name,
       long tableId,
@@ -97,7 +97,7 @@ public final class Sequences {
     return changed(start, options, type, true);
   }
 
-  public static SchemaChange alter(Statement.AlterSequence statement, DdlContext context) {
+  public static SchemaChange alter(Ddl.AlterSequence statement, DdlContext context) {
     Relation found = context.findRelation(statement.name()).orElse(null);
     if (found == null && statement.ifExists()) {
       return SchemaChange.nothing(

@@ -13,7 +13,7 @@ import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Comments {
   private Comments() {}
 
-  static SchemaChange comment(Statement.Comment statement, DdlContext context) {
+  static SchemaChange comment(Ddl.Comment statement, DdlContext context) {
     SqlIdentifier name = statement.name();
     return switch (statement.objectKind()) {
       case "table", "view", "materialized view" ->

@@ -17,8 +17,8 @@ import io.massifdb.ddl.view.Views;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -28,22 +28,19 @@ public final class DdlStatements {
 
   private DdlStatements() {}
 
-  public static SchemaChange createTable(Statement.CreateTable statement, DdlContext context) {
+  public static SchemaChange createTable(Ddl.CreateTable statement, DdlContext context) {
     return statement.partitions().equals(PartitionClauses.NONE)
         ? TableDefinition.create(ColumnTypes.resolved(statement, context), context)
         : PartitionedTables.create(statement, context);
   }
 
-  public static SchemaChange defineType(Statement.DefineType statement, DdlContext context) {
+  public static SchemaChange defineType(Ddl.DefineType statement, DdlContext context) {
     return TypeStatements.define(statement.change(), context);
   }
 
   /** CREATE TABLE AS, once the query's columns are known; the rows are inserted by the session. */
   public static SchemaChange createTableAs(
-      Statement.CreateTableAs statement,
-      List<String> columns,
-      List<SqlType> types,
-      DdlContext context) {
+      Ddl.CreateTableAs statement, List<String> columns, List<SqlType> types, DdlContext context) {
     if (statement.materializedView() && Views.readsTemporary(statement.querySql(), context)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
@@ -53,57 +50,55 @@ public final class DdlStatements {
         statement, Views.named(statement.columns(), columns), types, context);
   }
 
-  public static SchemaChange createIndex(Statement.CreateIndex statement, DdlContext context) {
+  public static SchemaChange createIndex(Ddl.CreateIndex statement, DdlContext context) {
     return IndexDefinition.create(statement, context);
   }
 
-  public static SchemaChange drop(Statement.Drop statement, DdlContext context) {
+  public static SchemaChange drop(Ddl.Drop statement, DdlContext context) {
     return Drops.drop(statement, context);
   }
 
-  public static SchemaChange alter(Statement.Alter statement, DdlContext context) {
+  public static SchemaChange alter(Ddl.Alter statement, DdlContext context) {
     return TableAlterations.alter(ColumnTypes.resolved(statement, context), context);
   }
 
-  public static SchemaChange createSequence(
-      Statement.CreateSequence statement, DdlContext context) {
+  public static SchemaChange createSequence(Ddl.CreateSequence statement, DdlContext context) {
     return Sequences.create(statement, context);
   }
 
-  public static SchemaChange comment(Statement.Comment statement, DdlContext context) {
+  public static SchemaChange comment(Ddl.Comment statement, DdlContext context) {
     return Comments.comment(statement, context);
   }
 
-  public static SchemaChange alterSequence(Statement.AlterSequence statement, DdlContext context) {
+  public static SchemaChange alterSequence(Ddl.AlterSequence statement, DdlContext context) {
     return Sequences.alter(statement, context);
   }
 
   public static SchemaChange createRole(
-      Statement.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
+      Ddl.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
     return Roles.create(statement, context, verifier);
   }
 
   public static SchemaChange alterRole(
-      Statement.AlterRole statement, DdlContext context, UnaryOperator<String> verifier) {
+      Ddl.AlterRole statement, DdlContext context, UnaryOperator<String> verifier) {
     return Roles.alter(statement, context, verifier);
   }
 
   public static SchemaChange grant(
-      Statement.Grant statement, DdlContext context, GrantAuthority authority) {
+      Ddl.Grant statement, DdlContext context, GrantAuthority authority) {
     return Grants.grant(statement, context, authority);
   }
 
   /** {@code value} is the text of the new value, null for RESET; {@code name} null for all. */
   public static SchemaChange alterSettings(
-      Statement.AlterSettings statement,
+      Ddl.AlterSettings statement,
       @Nullable String name,
       @Nullable String value,
       DdlContext context) {
     return Databases.set(statement, name, value, context);
   }
 
-  public static SchemaChange grantByDefault(
-      Statement.GrantByDefault statement, DdlContext context) {
+  public static SchemaChange grantByDefault(Ddl.GrantByDefault statement, DdlContext context) {
     return DefaultGrants.alter(statement, context);
   }
 
@@ -118,11 +113,11 @@ public final class DdlStatements {
                 context, OwnerGrants.handedOver(context.catalog(), change.catalog()))));
   }
 
-  public static SchemaChange grantRole(Statement.GrantRole statement, DdlContext context) {
+  public static SchemaChange grantRole(Ddl.GrantRole statement, DdlContext context) {
     return Roles.grant(statement, context);
   }
 
-  public static SchemaChange owned(Statement.Owned statement, DdlContext context) {
+  public static SchemaChange owned(Ddl.Owned statement, DdlContext context) {
     return Drops.owned(statement, context);
   }
 }

@@ -30,8 +30,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +45,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Drops {
   private Drops() {}
 
-  static SchemaChange drop(Statement.Drop statement, DdlContext context) {
+  static SchemaChange drop(Ddl.Drop statement, DdlContext context) {
     Set<Long> leaving =
         statement.names().stream()
             .flatMap(name -> context.findRelation(name).stream())
@@ -71,7 +71,7 @@ public final class Drops {
   }
 
   /** The tables of one schema may need the extensions and collations of another that goes too. */
-  private static CatalogSnapshot withSchemasEmptied(Statement.Drop statement, DdlContext context) {
+  private static CatalogSnapshot withSchemasEmptied(Ddl.Drop statement, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     if (statement.kind() == ObjectKind.SCHEMA && statement.cascade()) {
       for (SqlIdentifier name : statement.names()) {
@@ -86,7 +86,7 @@ public final class Drops {
   }
 
   private static SchemaChange drop(
-      Statement.Drop statement, SqlIdentifier name, Set<Long> leaving, DdlContext context) {
+      Ddl.Drop statement, SqlIdentifier name, Set<Long> leaving, DdlContext context) {
     return switch (statement.kind()) {
       case TABLE, VIEW, MATERIALIZED_VIEW, SEQUENCE ->
           dropRelation(statement, name, leaving, context);
@@ -98,12 +98,12 @@ public final class Drops {
   }
 
   private static SchemaChange missing(
-      Statement.Drop statement, DdlContext context, SqlState state, String kind, String name) {
+      Ddl.Drop statement, DdlContext context, SqlState state, String kind, String name) {
     return missing(statement, context, state, kind + " \"" + name + "\"");
   }
 
   private static SchemaChange missing(
-      Statement.Drop statement, DdlContext context, SqlState state, String what) {
+      Ddl.Drop statement, DdlContext context, SqlState state, String what) {
     String text = what + " does not exist";
     if (statement.ifExists()) {
       return SchemaChange.nothing(context.catalog(), "00000", text + ", skipping");
@@ -112,7 +112,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropRelation(
-      Statement.Drop statement, SqlIdentifier name, Set<Long> leaving, DdlContext context) {
+      Ddl.Drop statement, SqlIdentifier name, Set<Long> leaving, DdlContext context) {
     String kind = word(statement.kind());
     Optional<Relation> found = context.findRelation(name);
     if (found.isEmpty()) {
@@ -160,7 +160,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropIndex(
-      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
+      Ddl.Drop statement, SqlIdentifier name, DdlContext context) {
     Optional<DdlContext.FoundIndex> found = context.findIndex(name);
     if (found.isEmpty()) {
       return missing(
@@ -185,7 +185,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropSchema(
-      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
+      Ddl.Drop statement, SqlIdentifier name, DdlContext context) {
     Optional<SchemaDescriptor> schema = context.catalog().schema(context.databaseId(), last(name));
     if (schema.isEmpty()) {
       return missing(statement, context, SqlState.INVALID_SCHEMA_NAME, "schema", last(name));
@@ -226,7 +226,7 @@ public final class Drops {
   }
 
   private static SchemaChange dropDatabase(
-      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
+      Ddl.Drop statement, SqlIdentifier name, DdlContext context) {
     var database = context.catalog().database(last(name));
     if (database.isEmpty()) {
       return missing(statement, context, SqlState.INVALID_CATALOG_NAME, "database", last(name));
@@ -238,8 +238,7 @@ public final class Drops {
     return SchemaChange.of(Databases.without(database.get(), context.catalog()));
   }
 
-  private static SchemaChange dropRole(
-      Statement.Drop statement, SqlIdentifier name, DdlContext context) {
+  private static SchemaChange dropRole(Ddl.Drop statement, SqlIdentifier name, DdlContext context) {
     var role = context.catalog().role(last(name));
     if (role.isEmpty()) {
       return missing(statement, context, SqlState.UNDEFINED_OBJECT, "role", last(name));
@@ -248,7 +247,7 @@ public final class Drops {
   }
 
   /// DROP OWNED and REASSIGN OWNED.
-  public static SchemaChange owned(Statement.Owned statement, DdlContext context) {
+  public static SchemaChange owned(Ddl.Owned statement, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (SqlIdentifier name : statement.roles()) {
       RoleDescriptor role = context.role(context.roleName(name));

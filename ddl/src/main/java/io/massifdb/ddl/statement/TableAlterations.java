@@ -36,9 +36,9 @@ import io.massifdb.ddl.table.StorageKeys;
 import io.massifdb.ddl.trigger.Triggers;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Only;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +48,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class TableAlterations {
   private TableAlterations() {}
 
-  public static SchemaChange alter(Statement.Alter statement, DdlContext context) {
+  public static SchemaChange alter(Ddl.Alter statement, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     SqlIdentifier name = statement.name();
     for (AlterAction action : statement.actions()) {
@@ -81,7 +81,7 @@ public final class TableAlterations {
   }
 
   private static SchemaChange alter(
-      Statement.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
+      Ddl.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
     return switch (statement.kind()) {
       case TABLE, VIEW, MATERIALIZED_VIEW, SEQUENCE -> relation(statement, name, action, context);
       case INDEX -> index(statement, name, action, context);
@@ -97,7 +97,7 @@ public final class TableAlterations {
   }
 
   private static SchemaChange index(
-      Statement.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
+      Ddl.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
     Optional<DdlContext.FoundIndex> found = context.findIndex(name);
     if (found.isEmpty()) {
       return missing(statement, name, context);
@@ -122,8 +122,7 @@ public final class TableAlterations {
     return context.store(changed);
   }
 
-  private static SchemaChange missing(
-      Statement.Alter statement, SqlIdentifier name, DdlContext context) {
+  private static SchemaChange missing(Ddl.Alter statement, SqlIdentifier name, DdlContext context) {
     if (statement.ifExists()) {
       return SchemaChange.nothing(
           context.catalog(),
@@ -134,7 +133,7 @@ public final class TableAlterations {
   }
 
   private static SchemaChange relation(
-      Statement.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
+      Ddl.Alter statement, SqlIdentifier name, AlterAction action, DdlContext context) {
     Optional<Relation> found = context.findRelation(name);
     if (found.isEmpty()) {
       return missing(statement, name, context);

@@ -8,7 +8,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class UpkeepTargets {
   private UpkeepTargets() {}
 
-  public static void check(Statement.Upkeep statement, DdlContext context) {
+  public static void check(Utility.Upkeep statement, DdlContext context) {
     for (SqlIdentifier name : statement.tables()) {
       Relation relation = context.findRelation(name).orElse(null);
       if (relation == null && context.findIndex(name).isEmpty()) {

@@ -27,8 +27,9 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -309,7 +310,7 @@ public final class ColumnTypeChange {
           change.then(
               column.filling().isIdentity() && column.ownedSequenceId() == sequence.id()
                   ? Sequences.alter(
-                      owned, Statement.SequenceOptions.ofType(type), context.with(change.catalog()))
+                      owned, Ddl.SequenceOptions.ofType(type), context.with(change.catalog()))
                   : SchemaChange.of(change.catalog().with(owned)));
     }
     return change;

@@ -21,7 +21,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -95,7 +95,7 @@ final class IndexColumnNames {
 
   private static List<String> present(
       TableDescriptor table, IndexDescriptor index, DdlContext context) {
-    Statement.CreateIndex written = TableParts.copies(table, context).index(table, index);
+    Ddl.CreateIndex written = TableParts.copies(table, context).index(table, index);
     return Stream.concat(
             written.elements().stream().map(it -> IndexDefinition.nameOf(it.expression().node())),
             written.include().stream().map(DdlContext::last))

@@ -20,11 +20,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Ddl.TableLike;
+import io.massifdb.sqlfrontend.tree.Ddl.TableLike.Including;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
-import io.massifdb.sqlfrontend.tree.Statement.TableLike;
-import io.massifdb.sqlfrontend.tree.Statement.TableLike.Including;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * comments, follow when the table is there.
  */
 final class TableCopies {
-  private final Statement.CreateTable written;
+  private final Ddl.CreateTable written;
   private final DdlContext context;
   private final List<Copy> copies = new ArrayList<>();
 
@@ -47,7 +48,7 @@ final class TableCopies {
     }
   }
 
-  TableCopies(Statement.CreateTable written, DdlContext context) {
+  TableCopies(Ddl.CreateTable written, DdlContext context) {
     this.written = written;
     this.context = context;
     for (TableLike like : written.likes()) {
@@ -69,7 +70,7 @@ final class TableCopies {
   }
 
   /** The statement without LIKE. */
-  Statement.CreateTable expanded() {
+  Ddl.CreateTable expanded() {
     if (copies.isEmpty()) {
       return written;
     }
@@ -83,7 +84,7 @@ final class TableCopies {
       addConstraints(copy, constraints);
     }
     columns.addAll(written.columns().subList(taken, written.columns().size()));
-    return new Statement.CreateTable(
+    return new Ddl.CreateTable(
         written.name(),
         written.ifNotExists(),
         written.temporary(),
@@ -113,10 +114,10 @@ final class TableCopies {
         List.of());
   }
 
-  private Statement.@Nullable SequenceOptions options(ColumnDescriptor column) {
+  private Ddl.@Nullable SequenceOptions options(ColumnDescriptor column) {
     Relation owned = context.catalog().relation(column.ownedSequenceId()).orElse(null);
     return owned instanceof SequenceDescriptor sequence
-        ? new Statement.SequenceOptions(
+        ? new Ddl.SequenceOptions(
             column.type(),
             sequence.start(),
             sequence.increment(),
@@ -174,7 +175,7 @@ final class TableCopies {
     for (IndexDescriptor index : indexes(source)) {
       IndexMethod method = index.method();
       if (method != null && method.excludes()) {
-        Statement.CreateIndex like = index(source, index);
+        Ddl.CreateIndex like = index(source, index);
         constraints.add(
             new TableConstraint.Exclusion(
                 null,
@@ -233,7 +234,7 @@ final class TableCopies {
     return change;
   }
 
-  Statement.CreateIndex index(TableDescriptor source, IndexDescriptor index) {
+  Ddl.CreateIndex index(TableDescriptor source, IndexDescriptor index) {
     IndexMethod method = index.method();
     List<Statement.IndexElement> elements = new ArrayList<>();
     for (IndexColumn key : HashSharding.columns(source, index)) {
@@ -253,7 +254,7 @@ final class TableCopies {
               key.nullsFirst()));
     }
     int where = index.conditionColumnId();
-    return new Statement.CreateIndex(
+    return new Ddl.CreateIndex(
         null,
         written.name(),
         index.unique(),

@@ -27,9 +27,10 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class TableDefinition {
     names.add(name);
   }
 
-  public static SchemaChange create(Statement.CreateTable written, DdlContext given) {
+  public static SchemaChange create(Ddl.CreateTable written, DdlContext given) {
     DdlContext context = given.forCreating(written.name(), written.temporary());
     SchemaDescriptor schema = context.targetSchema(written.name());
     String name = last(written.name());
@@ -79,7 +80,7 @@ public final class TableDefinition {
     }
     context.requireFree(schema.id(), name);
     TableCopies copies = new TableCopies(written, context);
-    Statement.CreateTable statement = copies.expanded();
+    Ddl.CreateTable statement = copies.expanded();
     TableDefinition definition = new TableDefinition(context, statement.name());
     statement.columns().forEach(definition::addColumn);
     // The parser lists the constraints of columns among those of the table.
@@ -114,7 +115,7 @@ public final class TableDefinition {
 
   /** Of CREATE TABLE AS: columns without constraints. */
   public static SchemaChange create(
-      Statement.CreateTableAs statement,
+      Ddl.CreateTableAs statement,
       List<String> columnNames,
       List<SqlType> types,
       DdlContext given) {

@@ -6,7 +6,7 @@ import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexDefinition;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -50,7 +50,7 @@ public final class TableParts {
     String schema = context.catalog().schema(table.schemaId()).orElseThrow().name();
     SqlIdentifier name = new SqlIdentifier(List.of(schema, table.name()), SqlParserPos.ZERO);
     return new TableCopies(
-        new Statement.CreateTable(
+        new Ddl.CreateTable(
             name,
             false,
             false,

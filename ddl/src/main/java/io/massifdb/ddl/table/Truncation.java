@@ -10,8 +10,8 @@ import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Only;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -23,7 +23,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Truncation {
   private Truncation() {}
 
-  public static List<TableDescriptor> tables(Statement.Truncate statement, DdlContext context) {
+  public static List<TableDescriptor> tables(Ddl.Truncate statement, DdlContext context) {
     List<TableDescriptor> tables = new ArrayList<>();
     for (SqlIdentifier name : statement.tables()) {
       TableDescriptor table = context.table(name);

@@ -10,6 +10,7 @@ import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,8 +42,7 @@ public record DroppedFields(List<String> conversions, List<SchemaChange.Notice> 
               column.type().catalogOid() == table.id()
                   && mayRetype(user, column, context.with(after));
           // A cascade drops the field's type too, so the column cannot keep the field.
-          if (hasRetypedColumn(old, table)
-              || !(convertible || statement instanceof Statement.Alter)) {
+          if (hasRetypedColumn(old, table) || !(convertible || statement instanceof Ddl.Alter)) {
             throw refusal(user, column, table);
           }
           if (convertible) {

@@ -21,8 +21,8 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.FromItem;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,10 +37,7 @@ public final class Views {
 
   /** CREATE VIEW, once the query's columns are known. */
   public static SchemaChange createView(
-      Statement.CreateView statement,
-      List<String> queryColumns,
-      List<SqlType> types,
-      DdlContext given) {
+      Ddl.CreateView statement, List<String> queryColumns, List<SqlType> types, DdlContext given) {
     if (statement.temporary() || !readsTemporary(statement.querySql(), given)) {
       return defineView(
           statement,
@@ -55,7 +52,7 @@ public final class Views {
   }
 
   private static SchemaChange defineView(
-      Statement.CreateView statement,
+      Ddl.CreateView statement,
       List<String> queryColumns,
       List<SqlType> types,
       DdlContext context) {
@@ -108,7 +105,7 @@ public final class Views {
     return CheckOptions.warned(SchemaChange.of(context.catalog().with(view)), view);
   }
 
-  private static TableProperties withOptions(TableProperties view, Statement.CreateView statement) {
+  private static TableProperties withOptions(TableProperties view, Ddl.CreateView statement) {
     return view.withCheckOption(statement.checkOption())
         .withSecurity(view.security().withOptions(statement.security()));
   }
@@ -140,8 +137,7 @@ public final class Views {
   }
 
   /** REFRESH: the rows are written by the session; null when the view is not to be filled. */
-  public static SchemaChange refresh(
-      Statement.RefreshMaterializedView statement, DdlContext context) {
+  public static SchemaChange refresh(Ddl.RefreshMaterializedView statement, DdlContext context) {
     TableDescriptor view = materializedView(statement, context);
     context.requireOwner(view);
     // New indexes can be ingested, but the view's readers must then wait.
@@ -154,7 +150,7 @@ public final class Views {
 
   /** The view that REFRESH names. */
   public static TableDescriptor materializedView(
-      Statement.RefreshMaterializedView statement, DdlContext context) {
+      Ddl.RefreshMaterializedView statement, DdlContext context) {
     Relation found =
         context
             .findRelation(statement.name())

@@ -15,8 +15,8 @@ import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.kvapi.placement.PlacementText;
 import io.massifdb.kvapi.placement.Requirement;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.ZoneValue;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ZoneValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +39,7 @@ public final class ZoneChanges {
    * @param nodes where the active members stand; blocks
    */
   public static SchemaChange configure(
-      Statement.ConfigureZone statement, DdlContext context, Supplier<List<Locality>> nodes) {
+      Ddl.ConfigureZone statement, DdlContext context, Supplier<List<Locality>> nodes) {
     CatalogSnapshot before = context.catalog();
     if (statement.ifExists() && context.findRelation(statement.name()).isEmpty()) {
       return SchemaChange.nothing(
@@ -62,7 +62,7 @@ public final class ZoneChanges {
     return SchemaChange.of(after);
   }
 
-  private static Descriptor object(Statement.ConfigureZone statement, DdlContext context) {
+  private static Descriptor object(Ddl.ConfigureZone statement, DdlContext context) {
     String name = DdlContext.last(statement.name());
     return switch (statement.target()) {
       case RANGE -> context.catalog().cluster();

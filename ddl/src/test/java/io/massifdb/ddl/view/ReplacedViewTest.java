@@ -15,6 +15,7 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
@@ -40,7 +41,7 @@ class ReplacedViewTest {
   private static CatalogSnapshot replaced(CatalogSnapshot catalog, String query) {
     Statement parsed = SqlParser.parseOne("CREATE OR REPLACE VIEW v AS " + query).statement();
     return Views.createView(
-            (Statement.CreateView) parsed, List.of("a"), List.of(SqlType.INT4), context(catalog))
+            (Ddl.CreateView) parsed, List.of("a"), List.of(SqlType.INT4), context(catalog))
         .catalog();
   }
 

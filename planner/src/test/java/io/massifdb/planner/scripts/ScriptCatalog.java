@@ -18,9 +18,10 @@ import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import io.massifdb.systemcatalog.SystemTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,19 +61,19 @@ final class ScriptCatalog {
   void define(String sql) {
     for (ParsedStatement parsed : SqlParser.parse(sql)) {
       switch (parsed.statement()) {
-        case Statement.CreateTable create -> createTable(create);
-        case Statement.CreateIndex create -> createIndex(create);
+        case Ddl.CreateTable create -> createTable(create);
+        case Ddl.CreateIndex create -> createIndex(create);
         default -> throw new IllegalArgumentException("neither a table nor an index");
       }
     }
   }
 
-  private void createTable(Statement.CreateTable create) {
+  private void createTable(Ddl.CreateTable create) {
     require(!create.temporary() && create.likes().isEmpty() && create.options().isEmpty(), create);
     String name = create.name().getSimple();
     List<ColumnDescriptor> columns = new ArrayList<>();
     List<TableConstraint> constraints = new ArrayList<>(create.constraints());
-    for (Statement.ColumnDefinition column : create.columns()) {
+    for (Ddl.ColumnDefinition column : create.columns()) {
       require(
           !column.serial() && column.sequence() == null && column.defaultValue() == null, column);
       columns.add(
@@ -136,7 +137,7 @@ final class ScriptCatalog {
         ids(columns, reference.setOnDelete()));
   }
 
-  private void createIndex(Statement.CreateIndex create) {
+  private void createIndex(Ddl.CreateIndex create) {
     boolean hash = create.method().equals("hash");
     require(hash || Set.of("", "btree").contains(create.method()), create);
     require(create.options().isEmpty(), create);

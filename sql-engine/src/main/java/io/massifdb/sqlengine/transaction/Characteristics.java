@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.transaction;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
-import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
+import io.massifdb.sqlfrontend.tree.Utility.TransactionModes;
 import io.massifdb.txnlayer.IsolationLevel;
 import java.util.Locale;
 

@@ -17,7 +17,7 @@ import io.massifdb.sqlengine.state.audit.SessionAudit;
 import io.massifdb.sqlengine.state.notification.NotificationRequests;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlfrontend.tree.AsOf;
-import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
+import io.massifdb.sqlfrontend.tree.Utility.TransactionModes;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import io.massifdb.txnlayer.IsolationLevel;

@@ -43,10 +43,7 @@ public record DefinitionTree(@Nullable Statement statement, @Nullable Expr expre
 
   private static DefinitionTree ofBody(ParsedStatement parsed, RoutineBody.Form form) {
     Statement statement = parsed.statement();
-    if (parsed.asOf() != null
-        || !(statement instanceof Statement.Query
-            || statement instanceof Statement.Change
-            || statement instanceof Statement.Merge)) {
+    if (parsed.asOf() != null || !(statement instanceof Statement.Planned)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "this statement cannot be part of a stored definition");
     }

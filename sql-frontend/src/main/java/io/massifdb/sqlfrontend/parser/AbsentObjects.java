@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,7 @@ final class AbsentObjects {
       in.next();
     }
     statements.ignored.add(reason.of(command(kind)));
-    return new Statement.Upkeep(command(kind));
+    return new Utility.Upkeep(command(kind));
   }
 
   private SqlException refusal(Kind kind) {

@@ -8,12 +8,14 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
+import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
-import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +67,7 @@ final class AlterParser {
         long oid = statements.integer();
         in.expect("owner");
         in.expect(TO);
-        yield new Statement.AlterLargeObject(oid, new RoleParser(statements).role());
+        yield new Utility.AlterLargeObject(oid, new RoleParser(statements).role());
       }
       case "default" -> new UtilityParser(statements).grantByDefault();
       case "system", "language", "subscription" ->
@@ -78,13 +80,13 @@ final class AlterParser {
     SqlIdentifier name = in.SimpleIdentifier();
     ZoneParser zones = new ZoneParser(statements);
     if (zones.isAhead()) {
-      return zones.configure(Statement.ConfigureZone.ZoneOwner.DATABASE, name, false);
+      return zones.configure(Ddl.ConfigureZone.ZoneOwner.DATABASE, name, false);
     }
     if (in.word(1, "reset") || (in.word(1, "set") && !in.word(2, "tablespace"))) {
       return new SessionParser(statements).defaultSetting(ObjectKind.DATABASE, null, name);
     }
     AlterAction action = in.word(1, "rename") || in.word(1, "owner") ? action() : databaseLimits();
-    return new Statement.Alter(ObjectKind.DATABASE, name, false, List.of(action));
+    return new Ddl.Alter(ObjectKind.DATABASE, name, false, List.of(action));
   }
 
   private AlterAction databaseLimits() throws ParseException {
@@ -111,9 +113,9 @@ final class AlterParser {
     SqlIdentifier name = statements.name();
     boolean owner = in.word(1, "owner") && in.peek(2).kind == TO;
     if (in.word(1, "rename") || owner || in.word(1, "set")) {
-      return new Statement.Alter(ObjectKind.SEQUENCE, name, ifExists, List.of(action()));
+      return new Ddl.Alter(ObjectKind.SEQUENCE, name, ifExists, List.of(action()));
     }
-    return new Statement.AlterSequence(name, ifExists, new SequenceParser(statements).options());
+    return new Ddl.AlterSequence(name, ifExists, new SequenceParser(statements).options());
   }
 
   private Statement table(ObjectKind kind) throws ParseException {
@@ -138,7 +140,7 @@ final class AlterParser {
       }
       requireAgreement(actions.subList(first, actions.size()));
     } while (in.accept(COMMA));
-    return new Statement.Alter(kind, name, ifExists, actions);
+    return new Ddl.Alter(kind, name, ifExists, actions);
   }
 
   private static void requireAgreement(List<AlterAction> actions) {
@@ -152,7 +154,7 @@ final class AlterParser {
     for (AlterAction action : actions) {
       if (action instanceof AlterAction.SetIdentity set) {
         note.accept("generated", set.filling());
-        Statement.SequenceOptions options = set.sequence();
+        Ddl.SequenceOptions options = set.sequence();
         if (options != null) {
           note.accept("start", options.start());
           note.accept("increment", options.increment());
@@ -211,7 +213,7 @@ final class AlterParser {
   private AlterAction add() throws ParseException {
     TableParser tables = new TableParser(statements);
     if (tables.constraintAhead()) {
-      Statement.TableConstraint added = tables.tableConstraint();
+      Ddl.TableConstraint added = tables.tableConstraint();
       boolean notValid = in.at(NOT) && in.peek(2).is("valid");
       if (notValid) {
         in.next();
@@ -275,8 +277,7 @@ final class AlterParser {
         if (in.accept(WITH) || in.at(ICONST) || in.at(MINUS)) {
           with = statements.integer();
         }
-        yield new AlterAction.SetIdentity(
-            column, null, Statement.SequenceOptions.restartingAt(with));
+        yield new AlterAction.SetIdentity(column, null, Ddl.SequenceOptions.restartingAt(with));
       }
       case "reset" -> {
         statements.ignored.columnOption();
@@ -290,9 +291,9 @@ final class AlterParser {
     ColumnDescriptor.Filling filling = filling();
     in.expect(AS);
     in.expect("identity");
-    Statement.SequenceOptions options = new TableParser(statements).identityOptions();
+    Ddl.SequenceOptions options = new TableParser(statements).identityOptions();
     return new AlterAction.AddIdentity(
-        column, filling, options == null ? Statement.SequenceOptions.NONE : options);
+        column, filling, options == null ? Ddl.SequenceOptions.NONE : options);
   }
 
   private ColumnDescriptor.Filling filling() {

@@ -12,6 +12,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SC
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.BackupTargets;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.TextArgument;
 import java.util.ArrayList;
@@ -32,19 +33,19 @@ final class BackupParser {
     this.in = statements.in;
   }
 
-  Statement.Backup backup() throws ParseException {
+  JobStatement.Backup backup() throws ParseException {
     in.expect("backup");
     BackupTargets targets = targets();
     in.expect("into");
     boolean incremental = in.accept("latest", "in");
-    return new Statement.Backup(targets, incremental, argument(), asOf(), options());
+    return new JobStatement.Backup(targets, incremental, argument(), asOf(), options());
   }
 
   Statement restore() throws ParseException {
     in.expect("restore");
     BackupTargets targets = targets();
     in.expect("from");
-    return new Statement.Restore(targets, chain(), argument(), asOf(), options());
+    return new JobStatement.Restore(targets, chain(), argument(), asOf(), options());
   }
 
   /// Whether [#show] applies, behind SHOW.
@@ -55,18 +56,19 @@ final class BackupParser {
   Statement show() throws ParseException {
     if (in.accept("backups")) {
       in.expect("in");
-      return new Statement.ShowBackups(argument());
+      return new JobStatement.ShowBackups(argument());
     }
     in.expect("backup");
     in.accept("from");
-    return new Statement.ShowBackup(chain(), argument(), options());
+    return new JobStatement.ShowBackup(chain(), argument(), options());
   }
 
   /// PAUSE, RESUME or CANCEL JOB.
   Statement controlJob() {
     String verb = in.next().value.toUpperCase(Locale.ROOT);
     in.expect("job");
-    return new Statement.ControlJob(Statement.ControlJob.Action.valueOf(verb), numberOrArgument());
+    return new JobStatement.ControlJob(
+        JobStatement.ControlJob.Action.valueOf(verb), numberOrArgument());
   }
 
   BackupTargets targets() throws ParseException {

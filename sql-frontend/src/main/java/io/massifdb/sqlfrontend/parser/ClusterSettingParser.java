@@ -7,6 +7,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TO
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.StringJoiner;
 
 /// SET, RESET and SHOW CLUSTER SETTING, as in CockroachDB. The verb has been read.
@@ -28,21 +29,21 @@ final class ClusterSettingParser {
     if (verb.equals("show") && (in.accept("all") || in.word(2, "settings"))) {
       in.expect("cluster");
       in.expect("settings");
-      return new Statement.ClusterSettingStatement.Show(null);
+      return new Utility.ClusterSettingStatement.Show(null);
     }
     in.expect("cluster");
     in.expect("setting");
     String name = name();
     if (verb.equals("show")) {
-      return new Statement.ClusterSettingStatement.Show(name);
+      return new Utility.ClusterSettingStatement.Show(name);
     }
     if (verb.equals("reset")) {
-      return new Statement.ClusterSettingStatement.Set(name, null);
+      return new Utility.ClusterSettingStatement.Set(name, null);
     }
     if (!in.accept(TO)) {
       in.expect(EQ);
     }
-    return new Statement.ClusterSettingStatement.Set(
+    return new Utility.ClusterSettingStatement.Set(
         name, in.accept(DEFAULT_) ? null : statements.optionValue());
   }
 

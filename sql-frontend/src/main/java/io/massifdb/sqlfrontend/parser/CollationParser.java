@@ -13,6 +13,7 @@ import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ final class CollationParser {
       } while (in.accept(COMMA));
       in.expect(RPAREN);
     }
-    return new Statement.DefineType(new TypeChange.CreateCollation(name, ifNotExists, options));
+    return new Ddl.DefineType(new TypeChange.CreateCollation(name, ifNotExists, options));
   }
 
   private static String word(SqlToken token) {
@@ -63,7 +64,7 @@ final class CollationParser {
     SqlIdentifier name = statements.name();
     if (in.accept("owner")) {
       in.expect(TO);
-      return new Statement.DefineType(
+      return new Ddl.DefineType(
           new TypeChange.SetCollationOwner(name, new RoleParser(statements).role()));
     }
     SqlIdentifier newName = null;
@@ -78,14 +79,13 @@ final class CollationParser {
       in.expect("refresh");
       in.expect("version");
     }
-    return new Statement.DefineType(new TypeChange.AlterCollation(name, newName, newSchema));
+    return new Ddl.DefineType(new TypeChange.AlterCollation(name, newName, newSchema));
   }
 
   /// DROP COLLATION, whose words were read.
   Statement drop() throws ParseException {
     boolean ifExists = statements.ifExists();
     List<SqlIdentifier> names = statements.names();
-    return new Statement.DefineType(
-        new TypeChange.DropCollations(names, ifExists, statements.cascade()));
+    return new Ddl.DefineType(new TypeChange.DropCollations(names, ifExists, statements.cascade()));
   }
 }

@@ -9,6 +9,7 @@ import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,10 +33,10 @@ final class CursorParser {
       case "execute" -> execute();
       case "deallocate" -> {
         in.accept("prepare");
-        yield new Statement.Deallocate(in.accept(ALL) ? null : statements.word());
+        yield new Utility.Deallocate(in.accept(ALL) ? null : statements.word());
       }
       case "declare" -> declare();
-      case "close" -> new Statement.CloseCursor(in.accept(ALL) ? null : statements.word());
+      case "close" -> new Utility.CloseCursor(in.accept(ALL) ? null : statements.word());
       default -> fetch(verb.equals("move"));
     };
   }
@@ -64,7 +65,7 @@ final class CursorParser {
             && !analyze.equals("false")
             && !analyze.equals("off")
             && !analyze.equals("0");
-    return new Statement.Explain(statements.statement(), on, options);
+    return new Utility.Explain(statements.statement(), on, options);
   }
 
   private Statement prepare() throws ParseException {
@@ -82,7 +83,7 @@ final class CursorParser {
     in.expect(AS);
     SqlToken first = in.peek(1);
     Statement statement = statements.statement();
-    return new Statement.Prepare(name, types, statement, in.textSince(first));
+    return new Utility.Prepare(name, types, statement, in.textSince(first));
   }
 
   private Statement execute() throws ParseException {
@@ -94,7 +95,7 @@ final class CursorParser {
       } while (in.accept(COMMA));
       in.expect(RPAREN);
     }
-    return new Statement.Execute(name, arguments);
+    return new Utility.Execute(name, arguments);
   }
 
   private Statement declare() throws ParseException {
@@ -129,7 +130,7 @@ final class CursorParser {
     in.expect(FOR);
     SqlToken first = in.peek(1);
     Query query = statements.query();
-    return new Statement.DeclareCursor(name, scroll, hold, binary, query, in.textSince(first));
+    return new Utility.DeclareCursor(name, scroll, hold, binary, query, in.textSince(first));
   }
 
   private Statement fetch(boolean move) throws ParseException {
@@ -164,7 +165,7 @@ final class CursorParser {
     if (!in.accept(FROM)) {
       in.accept(IN);
     }
-    return new Statement.Fetch(statements.word(), direction, count, move);
+    return new Utility.Fetch(statements.word(), direction, count, move);
   }
 
   private long count() {

@@ -11,12 +11,13 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
-import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -131,7 +132,7 @@ final class DdlParser {
       statements.ignored.tablespace();
     }
     Statement.Expression where = in.accept(WHERE) ? statements.expression("index predicate") : null;
-    return new Statement.CreateIndex(
+    return new Ddl.CreateIndex(
         name,
         table,
         unique,
@@ -235,7 +236,7 @@ final class DdlParser {
       text = recursion(name, columns, text);
       query = (Query) SqlParser.parseOne(text).statement();
     }
-    return new Statement.CreateView(
+    return new Ddl.CreateView(
         name,
         temporary,
         orReplace,
@@ -288,7 +289,7 @@ final class DdlParser {
     if (!in.at(EOF)) {
       throw in.unsupported("CREATE SCHEMA with elements", in.peek(1));
     }
-    return new Statement.CreateSchema(name, ifNotExists, owner);
+    return new Ddl.CreateSchema(name, ifNotExists, owner);
   }
 
   private Statement createDatabase() throws ParseException {
@@ -311,7 +312,7 @@ final class DdlParser {
         .contains(options.getOrDefault("template", "default"))) {
       throw in.unsupported("copying a database with TEMPLATE", in.peek(0));
     }
-    return new Statement.CreateDatabase(name, options);
+    return new Ddl.CreateDatabase(name, options);
   }
 
   Statement drop() throws ParseException {
@@ -374,7 +375,7 @@ final class DdlParser {
 
     } while (in.accept(COMMA));
     boolean cascade = kind == ObjectKind.DATABASE ? forced() : statements.cascade();
-    return new Statement.Drop(kind, names, ifExists, cascade, concurrently);
+    return new Ddl.Drop(kind, names, ifExists, cascade, concurrently);
   }
 
   /// `WITH (FORCE)` behind DROP DATABASE.

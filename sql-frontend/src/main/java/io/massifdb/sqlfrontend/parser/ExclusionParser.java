@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ExclusionParser {
   private ExclusionParser() {}
 
-  static Statement.TableConstraint.Exclusion parse(
+  static Ddl.TableConstraint.Exclusion parse(
       @Nullable SqlIdentifier name, StatementParser statements) throws ParseException {
     QueryParser in = statements.in;
     DdlParser ddl = new DdlParser(statements);
@@ -45,7 +46,7 @@ final class ExclusionParser {
       where = statements.expression("index predicate");
       in.expect(RPAREN);
     }
-    return new Statement.TableConstraint.Exclusion(
+    return new Ddl.TableConstraint.Exclusion(
         name,
         method,
         elements,

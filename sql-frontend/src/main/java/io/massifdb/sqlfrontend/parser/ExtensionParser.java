@@ -14,6 +14,7 @@ import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -60,14 +61,14 @@ final class ExtensionParser {
           .withHint("pg_available_extensions lists the extensions that are built in.")
           .withPosition(in.position(at));
     }
-    return new Statement.DefineExtension(
+    return new Ddl.DefineExtension(
         new ExtensionChange.Create(extension, ifNotExists, schema, version));
   }
 
   Statement alter() throws ParseException {
     String name = statements.word();
     if (in.accept("update")) {
-      return new Statement.DefineExtension(
+      return new Ddl.DefineExtension(
           new ExtensionChange.Update(name, in.accept("to") ? statements.optionValue() : null));
     }
     if (in.word(1, "add") || in.word(1, "drop")) {
@@ -75,12 +76,12 @@ final class ExtensionParser {
     }
     in.expect("set");
     in.expect("schema");
-    return new Statement.DefineExtension(new ExtensionChange.Move(name, statements.word()));
+    return new Ddl.DefineExtension(new ExtensionChange.Move(name, statements.word()));
   }
 
   Statement drop() throws ParseException {
     boolean ifExists = statements.ifExists();
-    return new Statement.DefineExtension(
+    return new Ddl.DefineExtension(
         new ExtensionChange.Drop(words(), ifExists, statements.cascade()));
   }
 
@@ -108,7 +109,7 @@ final class ExtensionParser {
     in.next();
     SearchObject.Kind kind = searchKind("CREATE");
     SqlIdentifier name = statements.name();
-    return new Statement.DefineExtension(
+    return new Ddl.DefineExtension(
         kind == SearchObject.Kind.DICTIONARY ? dictionary(name) : configuration(name));
   }
 
@@ -163,8 +164,7 @@ final class ExtensionParser {
   Statement alterSearchObject() throws ParseException {
     SearchObject.Kind kind = searchKind("ALTER");
     SqlIdentifier name = statements.name();
-    return new Statement.DefineExtension(
-        new ExtensionChange.AlterSearchObject(kind, name, action(kind)));
+    return new Ddl.DefineExtension(new ExtensionChange.AlterSearchObject(kind, name, action(kind)));
   }
 
   private ExtensionChange.Action action(SearchObject.Kind kind) throws ParseException {
@@ -214,7 +214,7 @@ final class ExtensionParser {
   Statement dropSearchObjects() throws ParseException {
     SearchObject.Kind kind = searchKind("DROP");
     boolean ifExists = statements.ifExists();
-    return new Statement.DefineExtension(
+    return new Ddl.DefineExtension(
         new ExtensionChange.DropSearchObjects(
             kind, statements.names(), ifExists, statements.cascade()));
   }

@@ -8,7 +8,9 @@ import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,19 +51,18 @@ final class IgnoredClauses {
   /// The notices for the clauses that were read and for the options that the statement holds.
   List<IgnoredNotice> finish(Statement statement) {
     switch (statement) {
-      case Statement.SetVariable set -> setting(set.name(), set.values());
-      case Statement.AlterSettings alter -> setting(alter.name(), alter.values());
-      case Statement.CreateDatabase create ->
-          judge(create.options(), IgnoredOptions::databaseOption);
-      case Statement.Explain explain -> judge(explain.options(), IgnoredOptions::explainOption);
-      case Statement.CreateIndex create ->
+      case Utility.SetVariable set -> setting(set.name(), set.values());
+      case Ddl.AlterSettings alter -> setting(alter.name(), alter.values());
+      case Ddl.CreateDatabase create -> judge(create.options(), IgnoredOptions::databaseOption);
+      case Utility.Explain explain -> judge(explain.options(), IgnoredOptions::explainOption);
+      case Ddl.CreateIndex create ->
           judge(
               create.options(),
               (name, value) ->
                   name.equals("bucket_count") && create.method().equalsIgnoreCase("hash")
                       ? Optional.empty()
                       : IgnoredOptions.storageParameter(name, value));
-      case Statement.Comment comment
+      case Ddl.Comment comment
           when comment.text() != null && !STORED_COMMENTS.contains(comment.objectKind()) ->
           add(Ignored.COMMENT.of("comment on " + comment.objectKind(), comment.name().toString()));
       default -> {}

@@ -11,6 +11,7 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +33,7 @@ final class MaintenanceParser {
     boolean skipsLocked = options.remove("skip_locked");
     options.forEach(
         name -> statements.ignored.add(Ignored.STATISTICS_OPTION.of("ANALYZE option", name)));
-    return new Statement.Analyze(tables(), false, skipsLocked);
+    return new Utility.Analyze(tables(), false, skipsLocked);
   }
 
   Statement vacuum() throws ParseException {
@@ -42,27 +43,27 @@ final class MaintenanceParser {
         Ignored.VACUUM.of(analyzes ? "VACUUM, apart from its ANALYZE," : "VACUUM"));
     List<SqlIdentifier> tables = tables();
     return analyzes
-        ? new Statement.Analyze(tables, true, options.contains("skip_locked"))
-        : new Statement.Upkeep("VACUUM", tables, null);
+        ? new Utility.Analyze(tables, true, options.contains("skip_locked"))
+        : new Utility.Upkeep("VACUUM", tables, null);
   }
 
   Statement cluster() throws ParseException {
     options("verbose");
     statements.ignored.add(Ignored.CLUSTER.of("CLUSTER"));
     if (in.at(EOF)) {
-      return new Statement.Upkeep("CLUSTER");
+      return new Utility.Upkeep("CLUSTER");
     }
     SqlIdentifier first = statements.name();
     if (in.accept(ON)) {
-      return new Statement.Upkeep("CLUSTER", List.of(statements.name()), first.names.getLast());
+      return new Utility.Upkeep("CLUSTER", List.of(statements.name()), first.names.getLast());
     }
     String index = in.accept(USING) ? in.SimpleIdentifier().getSimple() : null;
-    return new Statement.Upkeep("CLUSTER", List.of(first), index);
+    return new Utility.Upkeep("CLUSTER", List.of(first), index);
   }
 
   Statement checkpoint() {
     statements.ignored.add(Ignored.CHECKPOINT.of("CHECKPOINT"));
-    return new Statement.Upkeep("CHECKPOINT");
+    return new Utility.Upkeep("CHECKPOINT");
   }
 
   /// The options that are on: any in parentheses, or else these keywords in their order.

@@ -8,6 +8,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Parameter;
@@ -61,7 +62,7 @@ final class OperatorParser {
               + (function == null ? "function" : "right argument type")
               + " must be specified");
     }
-    return new Statement.DefineRoutine(
+    return new Ddl.DefineRoutine(
         new RoutineChange.CreateOperator(name(symbol, operands.get("leftarg"), right), function));
   }
 

@@ -11,6 +11,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.PolicyStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -46,14 +47,14 @@ final class PolicyParser {
     SqlIdentifier table = table();
     boolean permissive = !in.accept("as") || permissive();
     Policy.Command command = in.accept("for") ? command() : Policy.Command.ALL;
-    return new Statement.DefinePolicy(
+    return new Ddl.DefinePolicy(
         new PolicyStatement.Create(name, table, permissive, command, clauses()));
   }
 
   Statement alter() throws ParseException {
     String name = statements.word();
     SqlIdentifier table = table();
-    return new Statement.DefinePolicy(
+    return new Ddl.DefinePolicy(
         in.accept("rename", "to")
             ? new PolicyStatement.Rename(name, table, statements.word())
             : new PolicyStatement.Alter(name, table, clauses()));
@@ -64,11 +65,11 @@ final class PolicyParser {
     String name = statements.word();
     SqlIdentifier table = table();
     statements.cascade(); // nothing depends on a policy
-    return new Statement.DefinePolicy(new PolicyStatement.Drop(name, table, ifExists));
+    return new Ddl.DefinePolicy(new PolicyStatement.Drop(name, table, ifExists));
   }
 
   /// ENABLE, DISABLE, FORCE or NO FORCE ROW LEVEL SECURITY; null if another action is ahead.
-  Statement.@Nullable AlterAction tableSwitch() {
+  Ddl.@Nullable AlterAction tableSwitch() {
     boolean unforced = in.accept("no", "force");
     if (!unforced
         && !in.word(1, "force")
@@ -79,13 +80,13 @@ final class PolicyParser {
     in.expect("row");
     in.expect("level");
     in.expect("security");
-    return new Statement.AlterAction.SetRowSecurity(
+    return new Ddl.AlterAction.SetRowSecurity(
         verb.endsWith("force") ? RowSecurity.Option.FORCED : RowSecurity.Option.ENABLED,
         verb.equals("enable") || verb.equals("force"));
   }
 
   /// SET or RESET of the options of a view; null if another action is ahead.
-  Statement.@Nullable AlterAction viewOptions(boolean ofView) throws ParseException {
+  Ddl.@Nullable AlterAction viewOptions(boolean ofView) throws ParseException {
     boolean named = VIEW_OPTIONS.containsKey(in.peek(3).value) || in.word(3, "check_option");
     if (!(in.word(1, "set") || in.word(1, "reset"))
         || in.peek(2).kind != LPAREN
@@ -105,7 +106,7 @@ final class PolicyParser {
         throw invalid("unrecognized parameter \"" + given.getKey() + "\"");
       }
     }
-    return new Statement.AlterAction.SetViewOptions(switches, check);
+    return new Ddl.AlterAction.SetViewOptions(switches, check);
   }
 
   /// What the options of CREATE VIEW switch on.

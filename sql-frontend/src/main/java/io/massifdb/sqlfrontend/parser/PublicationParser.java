@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.PublicationChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -36,14 +37,14 @@ final class PublicationParser {
       }
     }
     Map<String, String> options = in.accept("with") ? options() : Map.of();
-    return new Statement.DefinePublication(
+    return new Ddl.DefinePublication(
         new PublicationChange.Create(name, allTables, members, options));
   }
 
   Statement alter() throws ParseException {
     String name = statements.word();
     SqlToken verb = in.next();
-    return new Statement.DefinePublication(
+    return new Ddl.DefinePublication(
         switch (verb.value) {
           case "add" -> new PublicationChange.AddMembers(name, members());
           case "drop" -> new PublicationChange.DropMembers(name, members());
@@ -70,22 +71,22 @@ final class PublicationParser {
       names.add(statements.word());
     } while (in.accept(COMMA));
     statements.cascade(); // nothing depends on a publication
-    return new Statement.DefinePublication(new PublicationChange.Drop(names, ifExists));
+    return new Ddl.DefinePublication(new PublicationChange.Drop(names, ifExists));
   }
 
   /// What follows REPLICA in ALTER TABLE.
-  Statement.AlterAction replicaIdentity() throws ParseException {
+  Ddl.AlterAction replicaIdentity() throws ParseException {
     in.expect("identity");
     SqlToken word = in.next();
     if (word.is("using")) {
       in.expect("index");
-      return new Statement.AlterAction.SetReplicaIdentity(
+      return new Ddl.AlterAction.SetReplicaIdentity(
           TableReplication.Identity.INDEX, statements.word());
     }
     if (!word.is("default") && !word.is("full") && !word.is("nothing")) {
       throw in.syntaxError(word);
     }
-    return new Statement.AlterAction.SetReplicaIdentity(
+    return new Ddl.AlterAction.SetReplicaIdentity(
         TableReplication.Identity.valueOf(word.value.toUpperCase(Locale.ROOT)), "");
   }
 

@@ -8,8 +8,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.TA
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.Reindex.Scope;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.Reindex.Scope;
+import io.massifdb.sqlfrontend.tree.Utility;
 
 /// CHECK TABLE and REINDEX.
 final class RepairParser {
@@ -26,7 +28,7 @@ final class RepairParser {
   Statement checkTable() throws ParseException {
     in.next();
     in.expect(TABLE);
-    return new Statement.CheckTable(statements.names());
+    return new Utility.CheckTable(statements.names());
   }
 
   Statement reindex() throws ParseException {
@@ -49,7 +51,7 @@ final class RepairParser {
         };
     concurrently |= in.accept("concurrently");
     boolean unnamed = in.at(EOF) && (scope == Scope.DATABASE || scope == Scope.SYSTEM);
-    return new Statement.Reindex(scope, unnamed ? null : statements.name(), concurrently, verbose);
+    return new Ddl.Reindex(scope, unnamed ? null : statements.name(), concurrently, verbose);
   }
 
   private void option() {

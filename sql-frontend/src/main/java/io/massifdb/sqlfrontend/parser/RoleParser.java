@@ -5,9 +5,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
 import io.massifdb.sqlfrontend.tree.RoleKeyword;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.RoleOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,7 @@ final class RoleParser {
   Statement create() throws ParseException {
     boolean user = in.next().value.equals("user");
     SqlIdentifier name = role();
-    return new Statement.CreateRole(name, options(user));
+    return new Ddl.CreateRole(name, options(user));
   }
 
   Statement alter() throws ParseException {
@@ -64,18 +65,17 @@ final class RoleParser {
       if (name == null && database == null) {
         throw in.unsupported("ALTER ROLE ALL without IN DATABASE", in.peek(1));
       }
-      return new SessionParser(statements)
-          .defaultSetting(Statement.ObjectKind.ROLE, name, database);
+      return new SessionParser(statements).defaultSetting(Ddl.ObjectKind.ROLE, name, database);
     }
     if (in.accept("rename")) {
       in.expect(TO);
-      return new Statement.Alter(
-          Statement.ObjectKind.ROLE,
+      return new Ddl.Alter(
+          Ddl.ObjectKind.ROLE,
           name,
           false,
-          List.of(new Statement.AlterAction.RenameTo(in.SimpleIdentifier())));
+          List.of(new Ddl.AlterAction.RenameTo(in.SimpleIdentifier())));
     }
-    return new Statement.AlterRole(name, options(false));
+    return new Ddl.AlterRole(name, options(false));
   }
 
   private RoleOptions options(boolean loginByDefault) throws ParseException {

@@ -9,6 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Name;
@@ -18,6 +19,7 @@ import io.massifdb.sqlfrontend.tree.RoutineChange.Setting;
 import io.massifdb.sqlfrontend.tree.RoutineChange.TypeName;
 import io.massifdb.sqlfrontend.tree.RoutineChange.Word;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +67,7 @@ final class RoutineParser {
     if (!(in.Expression() instanceof Expr.Call call)) {
       throw in.syntaxError(first);
     }
-    return new Statement.Call(call);
+    return new Utility.Call(call);
   }
 
   Statement anonymousBlock() throws ParseException {
@@ -82,14 +84,14 @@ final class RoutineParser {
     if (code == null) {
       throw new SqlException(SqlState.SYNTAX_ERROR, "no inline code specified");
     }
-    return new Statement.Do(values.getOrDefault("language", "plpgsql"), code);
+    return new Utility.Do(values.getOrDefault("language", "plpgsql"), code);
   }
 
   Statement create(boolean orReplace) throws ParseException {
     Word word = requireNonNull(SignatureParser.word(in.next()));
     SqlIdentifier name = statements.name();
     if (word == Word.AGGREGATE) {
-      return new Statement.DefineRoutine(aggregate(orReplace, name));
+      return new Ddl.DefineRoutine(aggregate(orReplace, name));
     }
     List<Parameter> parameters = signatures.parameters();
     TypeName result = null;
@@ -107,7 +109,7 @@ final class RoutineParser {
       option(true);
     }
     RoutineBody body = body();
-    return new Statement.DefineRoutine(
+    return new Ddl.DefineRoutine(
         new RoutineChange.Create(word, orReplace, name, parameters, result, set, body, options()));
   }
 
@@ -224,8 +226,8 @@ final class RoutineParser {
       return new Setting(name, List.of());
     }
     var set =
-        (Statement.AlterSettings)
-            new SessionParser(statements).defaultSetting(Statement.ObjectKind.ROLE, null, null);
+        (Ddl.AlterSettings)
+            new SessionParser(statements).defaultSetting(Ddl.ObjectKind.ROLE, null, null);
     return new Setting(set.name(), set.values());
   }
 
@@ -292,14 +294,14 @@ final class RoutineParser {
   Statement alter(Word word) throws ParseException {
     Name routine = signatures.name(word);
     if (word != Word.OPERATOR && in.accept("rename", "to")) {
-      return new Statement.DefineRoutine(new RoutineChange.Rename(routine, statements.word()));
+      return new Ddl.DefineRoutine(new RoutineChange.Rename(routine, statements.word()));
     }
     if (in.accept("owner", "to")) {
-      return new Statement.DefineRoutine(
+      return new Ddl.DefineRoutine(
           new RoutineChange.SetOwner(routine, new RoleParser(statements).role()));
     }
     if (in.accept("set", "schema")) {
-      return new Statement.DefineRoutine(new RoutineChange.SetSchema(routine, statements.name()));
+      return new Ddl.DefineRoutine(new RoutineChange.SetSchema(routine, statements.name()));
     }
     if (word == Word.OPERATOR) {
       throw in.unsupported("ALTER OPERATOR other than OWNER TO and SET SCHEMA", in.peek(1));
@@ -307,13 +309,13 @@ final class RoutineParser {
     do {
       option(false);
     } while (!in.accept("restrict") && !in.at(EOF));
-    return new Statement.DefineRoutine(new RoutineChange.SetOptions(routine, options()));
+    return new Ddl.DefineRoutine(new RoutineChange.SetOptions(routine, options()));
   }
 
   /// From IF EXISTS on.
   Statement drop(Word word) throws ParseException {
     boolean ifExists = statements.ifExists();
-    return new Statement.DefineRoutine(
+    return new Ddl.DefineRoutine(
         new RoutineChange.Drop(signatures.names(word), ifExists, statements.cascade()));
   }
 
@@ -321,7 +323,7 @@ final class RoutineParser {
   Statement comment(Word word) throws ParseException {
     Name routine = signatures.name(word);
     in.expect("is");
-    return new Statement.DefineRoutine(
+    return new Ddl.DefineRoutine(
         new RoutineChange.Comment(routine, in.accept("null") ? null : statements.string()));
   }
 }

@@ -11,6 +11,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.SC
 
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.BackupTargets;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.TextArgument;
 import java.util.LinkedHashMap;
@@ -45,13 +46,13 @@ final class ScheduleParser {
     String verb = in.next().value.toUpperCase(Locale.ROOT);
     in.next();
     return switch (verb) {
-      case "SHOW" -> new Statement.ShowSchedules();
+      case "SHOW" -> new JobStatement.ShowSchedules();
       case "CREATE" -> create();
       default -> {
         boolean ifExists = verb.equals("DROP") && in.accept("if", "exists");
         TextArgument which = in.at(ICONST) ? TextArgument.of(in.next().value) : name();
-        yield new Statement.ControlSchedule(
-            Statement.ControlSchedule.Verb.valueOf(verb), which, ifExists);
+        yield new JobStatement.ControlSchedule(
+            JobStatement.ControlSchedule.Verb.valueOf(verb), which, ifExists);
       }
     };
   }
@@ -66,13 +67,14 @@ final class ScheduleParser {
     in.expect("backup");
     BackupTargets targets = backups.targets();
     in.expect("into");
-    var backup = new Statement.Backup(targets, false, backups.argument(), null, backups.options());
+    var backup =
+        new JobStatement.Backup(targets, false, backups.argument(), null, backups.options());
     in.expect("recurring");
     TextArgument recurring = backups.argument();
     boolean saysFull = in.accept("full", "backup");
     boolean always = saysFull && in.accept("always");
     TextArgument full = saysFull && !always ? backups.argument() : null;
-    return new Statement.CreateSchedule(
+    return new JobStatement.CreateSchedule(
         name, ifNotExists, backup, recurring, full, always, options());
   }
 

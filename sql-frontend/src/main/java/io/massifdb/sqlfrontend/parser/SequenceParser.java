@@ -5,8 +5,9 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.SequenceOptions;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.SequenceOptions;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class SequenceParser {
     in.expect("sequence");
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = statements.name();
-    return new Statement.CreateSequence(name, temporary, ifNotExists, options());
+    return new Ddl.CreateSequence(name, temporary, ifNotExists, options());
   }
 
   /// Reads options as long as there are any.

@@ -10,8 +10,10 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.TransactionModes;
+import io.massifdb.sqlfrontend.tree.Utility;
+import io.massifdb.sqlfrontend.tree.Utility.TransactionModes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,23 +35,23 @@ final class SessionParser {
     return switch (verb) {
       case "begin" -> {
         work();
-        yield new Statement.Begin(modes(), false);
+        yield new Utility.Begin(modes(), false);
       }
       case "start" -> {
         in.expect("transaction");
-        yield new Statement.Begin(modes(), true);
+        yield new Utility.Begin(modes(), true);
       }
       case "commit", "end" -> {
         if (in.word(1, "prepared")) {
           throw in.unsupported("two-phase commit by SQL", in.peek(1));
         }
         work();
-        yield new Statement.Commit(chain());
+        yield new Utility.Commit(chain());
       }
-      case "savepoint" -> new Statement.Savepoint(statements.word());
+      case "savepoint" -> new Utility.Savepoint(statements.word());
       case "release" -> {
         in.accept("savepoint");
-        yield new Statement.Release(statements.word());
+        yield new Utility.Release(statements.word());
       }
       default -> rollback();
     };
@@ -62,9 +64,9 @@ final class SessionParser {
     work();
     if (in.accept(TO)) {
       in.accept("savepoint");
-      return new Statement.RollbackTo(statements.word());
+      return new Utility.RollbackTo(statements.word());
     }
-    return new Statement.Rollback(chain());
+    return new Utility.Rollback(chain());
   }
 
   private void work() {
@@ -134,9 +136,9 @@ final class SessionParser {
       case "set" -> set();
       case "reset" -> {
         if (in.accept(ALL)) {
-          yield new Statement.Reset(null);
+          yield new Utility.Reset(null);
         }
-        yield new Statement.Reset(variable());
+        yield new Utility.Reset(variable());
       }
       case "show" -> {
         ZoneParser zones = new ZoneParser(statements);
@@ -147,15 +149,15 @@ final class SessionParser {
           yield new BackupParser(statements).show();
         }
         if (in.accept(ALL)) {
-          yield new Statement.Show("all");
+          yield new Utility.Show("all");
         }
-        yield in.accept("ranges", "from") ? ranges() : new Statement.Show(variable());
+        yield in.accept("ranges", "from") ? ranges() : new Utility.Show(variable());
       }
       default -> {
         SqlToken what = in.next();
         yield switch (what.value) {
-          case "all", "plans", "sequences", "temp" -> new Statement.Discard(what.value);
-          case "temporary" -> new Statement.Discard("temp");
+          case "all", "plans", "sequences", "temp" -> new Utility.Discard(what.value);
+          case "temporary" -> new Utility.Discard("temp");
           default -> throw in.syntaxError(what);
         };
       }
@@ -177,19 +179,19 @@ final class SessionParser {
 
   /// SET or RESET behind ALTER ROLE and ALTER DATABASE.
   Statement defaultSetting(
-      Statement.ObjectKind kind, @Nullable SqlIdentifier role, @Nullable SqlIdentifier database)
+      Ddl.ObjectKind kind, @Nullable SqlIdentifier role, @Nullable SqlIdentifier database)
       throws ParseException {
     SqlToken verb = in.next();
     if (verb.is("reset")) {
       String name = in.accept(ALL) ? null : variable();
-      return new Statement.AlterSettings(kind, role, database, name, null);
+      return new Ddl.AlterSettings(kind, role, database, name, null);
     }
     if (!verb.is("set")) {
       throw in.syntaxError(verb);
     }
     SqlToken first = in.peek(1);
-    if (set() instanceof Statement.SetVariable set && !set.local()) {
-      return new Statement.AlterSettings(kind, role, database, set.name(), set.values());
+    if (set() instanceof Utility.SetVariable set && !set.local()) {
+      return new Ddl.AlterSettings(kind, role, database, set.name(), set.values());
     }
     throw in.syntaxError(first);
   }
@@ -224,7 +226,7 @@ final class SessionParser {
       if (!deferred) {
         in.expect("immediate");
       }
-      return new Statement.SetConstraints(names, deferred);
+      return new Utility.SetConstraints(names, deferred);
     }
     boolean local = in.accept("local");
     if (!local
@@ -241,20 +243,20 @@ final class SessionParser {
       return timeZone(local);
     }
     if (in.accept("names")) {
-      return new Statement.SetVariable("client_encoding", value(), local);
+      return new Utility.SetVariable("client_encoding", value(), local);
     }
     if (in.accept("session", "authorization")) {
-      return new Statement.SetVariable("session_authorization", value(), local);
+      return new Utility.SetVariable("session_authorization", value(), local);
     }
     int afterRole = in.peek(2).kind;
     if (afterRole != TO && afterRole != EQ && afterRole != DOT && in.accept("role")) {
-      return new Statement.SetVariable("role", value(), local);
+      return new Utility.SetVariable("role", value(), local);
     }
     String name = variable();
     if (!in.accept(TO)) {
       in.expect(EQ);
     }
-    return new Statement.SetVariable(name, values(), local);
+    return new Utility.SetVariable(name, values(), local);
   }
 
   private Statement transactionModes(boolean session) {
@@ -262,24 +264,24 @@ final class SessionParser {
       if (statements.readsThePast) {
         throw in.unsupported("SET TRANSACTION SNAPSHOT with AS OF SYSTEM TIME", in.peek(0));
       }
-      return new Statement.SetTransaction(
+      return new Utility.SetTransaction(
           false, new TransactionModes(null, null, null), statements.string());
     }
     if (in.at(EOF) && !statements.readsThePast) {
       throw in.syntaxError(in.peek(1));
     }
-    return new Statement.SetTransaction(session, modes(), null);
+    return new Utility.SetTransaction(session, modes(), null);
   }
 
   private Statement timeZone(boolean local) throws ParseException {
     if (in.accept("local")) {
-      return new Statement.SetVariable("timezone", null, local);
+      return new Utility.SetVariable("timezone", null, local);
     }
     if (in.accept("interval")) {
-      return new Statement.SetVariable("timezone", List.of(zoneInterval()), local);
+      return new Utility.SetVariable("timezone", List.of(zoneInterval()), local);
     }
     in.accept(PLUS);
-    return new Statement.SetVariable("timezone", value(), local);
+    return new Utility.SetVariable("timezone", value(), local);
   }
 
   /// The setting's text for an interval literal, with the fields of the literal applied.

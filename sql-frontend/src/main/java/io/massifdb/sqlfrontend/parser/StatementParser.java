@@ -8,7 +8,9 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
@@ -75,7 +77,7 @@ final class StatementParser {
   Statement statement() throws ParseException {
     SqlToken first = in.peek(1);
     Statement statement = anyStatement();
-    if (statement instanceof Statement.JobStatement) {
+    if (statement instanceof JobStatement) {
       throw in.syntaxError(first);
     }
     return statement;
@@ -150,7 +152,7 @@ final class StatementParser {
       withData = !in.accept("no");
       in.expect("data");
     }
-    return new Statement.RefreshMaterializedView(name, concurrently, withData);
+    return new Ddl.RefreshMaterializedView(name, concurrently, withData);
   }
 
   /// `SELECT … INTO t` makes a table, as CREATE TABLE AS does.
@@ -160,7 +162,7 @@ final class StatementParser {
       return read;
     }
     String text = in.textWithout(first, into.first(), into.last());
-    return new Statement.CreateTableAs(
+    return new Ddl.CreateTableAs(
         into.name(),
         false,
         into.temporary(),

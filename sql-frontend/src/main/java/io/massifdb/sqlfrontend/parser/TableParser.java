@@ -9,12 +9,13 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Ddl.TableLike;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
-import io.massifdb.sqlfrontend.tree.Statement.TableLike;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -77,7 +78,7 @@ final class TableParser {
             parent == null ? null : new PartitionClauses.Of(parent, partitions.bound()),
             partitions.by());
     Map<String, String> options = tail();
-    return new Statement.CreateTable(
+    return new Ddl.CreateTable(
         name, ifNotExists, temporary, onCommit, columns, constraints, likes, options, clauses);
   }
 
@@ -186,7 +187,7 @@ final class TableParser {
       withData = !in.accept("no");
       in.expect("data");
     }
-    return new Statement.CreateTableAs(
+    return new Ddl.CreateTableAs(
         name, ifNotExists, temporary, materialized, onCommit, columns, query, text, withData);
   }
 
@@ -234,7 +235,7 @@ final class TableParser {
     SqlType type;
     boolean serial;
     ColumnDescriptor.Filling filling = ColumnDescriptor.Filling.DEFAULT;
-    Statement.@Nullable SequenceOptions sequence;
+    Ddl.@Nullable SequenceOptions sequence;
     @Nullable Boolean nullable;
     Statement.@Nullable Expression defaultValue;
     final List<TableConstraint> constraints = new ArrayList<>();
@@ -360,11 +361,11 @@ final class TableParser {
   }
 
   /// The parentheses behind AS IDENTITY, which may be missing.
-  Statement.@Nullable SequenceOptions identityOptions() throws ParseException {
+  Ddl.@Nullable SequenceOptions identityOptions() throws ParseException {
     if (!in.accept(LPAREN)) {
       return null;
     }
-    Statement.SequenceOptions options = new SequenceParser(statements).options();
+    Ddl.SequenceOptions options = new SequenceParser(statements).options();
     if (options.restart() || options.ownedBy() != null) {
       statements.ignored.add(
           Ignored.IDENTITY_OPTION.of(options.restart() ? "RESTART" : "OWNED BY"));

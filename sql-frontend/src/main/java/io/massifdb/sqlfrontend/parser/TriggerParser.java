@@ -7,8 +7,9 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.sqlfrontend.lexer.Lexer;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,7 +55,7 @@ final class TriggerParser {
     if (constraint && orReplace) {
       throw in.unsupported("CREATE OR REPLACE CONSTRAINT TRIGGER", first);
     }
-    return new Statement.DefineTrigger(
+    return new Ddl.DefineTrigger(
         new TriggerChange.Create(
             name,
             table,
@@ -181,7 +182,7 @@ final class TriggerParser {
     }
     in.expect("rename");
     in.expect("to");
-    return new Statement.DefineTrigger(new TriggerChange.Rename(name, table, statements.word()));
+    return new Ddl.DefineTrigger(new TriggerChange.Rename(name, table, statements.word()));
   }
 
   /// Behind DROP TRIGGER. Nothing depends on a trigger, so CASCADE has nothing to take along.
@@ -191,7 +192,7 @@ final class TriggerParser {
     in.expect("on");
     SqlIdentifier table = statements.name();
     statements.cascade();
-    return new Statement.DefineTrigger(new TriggerChange.Drop(name, table, ifExists));
+    return new Ddl.DefineTrigger(new TriggerChange.Drop(name, table, ifExists));
   }
 
   /// Whether the ENABLE or DISABLE of ALTER TABLE that has been read is about triggers.

@@ -10,9 +10,10 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.FieldChange;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,10 +38,10 @@ final class TypeParser {
     if (in.accept(LPAREN)) {
       RowType fields = fields();
       in.expect(RPAREN);
-      return new Statement.DefineType(new TypeChange.CreateComposite(name, fields));
+      return new Ddl.DefineType(new TypeChange.CreateComposite(name, fields));
     }
     if (in.accept("range")) {
-      return new Statement.DefineType(RangeTypeParser.read(name, statements));
+      return new Ddl.DefineType(RangeTypeParser.read(name, statements));
     }
     in.expect("enum");
     in.expect(LPAREN);
@@ -51,7 +52,7 @@ final class TypeParser {
       } while (in.accept(COMMA));
     }
     in.expect(RPAREN);
-    return new Statement.DefineType(new TypeChange.CreateEnum(name, labels));
+    return new Ddl.DefineType(new TypeChange.CreateEnum(name, labels));
   }
 
   private RowType fields() throws ParseException {
@@ -104,7 +105,7 @@ final class TypeParser {
         }
       }
     }
-    return new Statement.DefineType(
+    return new Ddl.DefineType(
         new TypeChange.CreateDomain(
             name, base, Boolean.TRUE.equals(notNull), defaultValue, checks));
   }
@@ -126,7 +127,7 @@ final class TypeParser {
         changes.add(fieldChange());
         statements.cascade();
       } while (in.accept(COMMA));
-      return new Statement.DefineType(new TypeChange.AlterFields(name, changes));
+      return new Ddl.DefineType(new TypeChange.AlterFields(name, changes));
     }
     SqlToken word = in.next();
     TypeChange change =
@@ -146,7 +147,7 @@ final class TypeParser {
           case "owner" -> setOwner(name, false);
           default -> throw in.syntaxError(word);
         };
-    return new Statement.DefineType(change);
+    return new Ddl.DefineType(change);
   }
 
   private FieldChange fieldChange() throws ParseException {
@@ -220,7 +221,7 @@ final class TypeParser {
           }
           default -> throw in.syntaxError(word);
         };
-    return new Statement.DefineType(change);
+    return new Ddl.DefineType(change);
   }
 
   private TypeChange setInDomain(SqlIdentifier name) throws ParseException {
@@ -264,7 +265,7 @@ final class TypeParser {
         in.expect("assignment");
       }
     }
-    return new Statement.DefineType(new TypeChange.CreateCast(types[0], types[1], context));
+    return new Ddl.DefineType(new TypeChange.CreateCast(types[0], types[1], context));
   }
 
   /// DROP CAST, whose word was read.
@@ -272,7 +273,7 @@ final class TypeParser {
     boolean ifExists = statements.ifExists();
     SqlType[] types = castTypes();
     statements.cascade();
-    return new Statement.DefineType(new TypeChange.DropCast(types[0], types[1], ifExists));
+    return new Ddl.DefineType(new TypeChange.DropCast(types[0], types[1], ifExists));
   }
 
   /// `(source AS target)`.
@@ -289,7 +290,6 @@ final class TypeParser {
   Statement drop(boolean domain) throws ParseException {
     boolean ifExists = statements.ifExists();
     List<SqlIdentifier> names = statements.names();
-    return new Statement.DefineType(
-        new TypeChange.Drop(names, domain, ifExists, statements.cascade()));
+    return new Ddl.DefineType(new TypeChange.Drop(names, domain, ifExists, statements.cascade()));
   }
 }

@@ -5,10 +5,12 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
 import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.GrantedPrivilege;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,11 +41,11 @@ final class UtilityParser {
       case "vacuum" -> new MaintenanceParser(statements).vacuum();
       case "cluster" -> new MaintenanceParser(statements).cluster();
       case "checkpoint" -> new MaintenanceParser(statements).checkpoint();
-      case "listen" -> new Statement.Listen(statements.word());
-      case "unlisten" -> new Statement.Unlisten(in.accept(STAR) ? null : statements.word());
+      case "listen" -> new Utility.Listen(statements.word());
+      case "unlisten" -> new Utility.Unlisten(in.accept(STAR) ? null : statements.word());
       case "notify" -> {
         String channel = statements.word();
-        yield new Statement.Notify(channel, in.accept(COMMA) ? statements.string() : "");
+        yield new Utility.Notify(channel, in.accept(COMMA) ? statements.string() : "");
       }
       default -> throw new AssertionError("not a utility statement: " + verb);
     };
@@ -60,7 +62,7 @@ final class UtilityParser {
     if (!restart) {
       in.accept("continue", "identity");
     }
-    return new Statement.Truncate(tables, restart, statements.cascade());
+    return new Ddl.Truncate(tables, restart, statements.cascade());
   }
 
   private Statement copy() throws ParseException {
@@ -102,7 +104,7 @@ final class UtilityParser {
     if (in.accept(WHERE)) {
       throw in.unsupported("COPY ... WHERE", in.peek(0));
     }
-    return new Statement.Copy(table, columns, query, querySql, from, options);
+    return new Utility.Copy(table, columns, query, querySql, from, options);
   }
 
   private String optionValue() {
@@ -151,7 +153,7 @@ final class UtilityParser {
       in.expect("mode");
     }
     String name = mode.isEmpty() ? "access exclusive" : mode.toString();
-    return new Statement.LockTable(tables, name, in.accept("nowait"));
+    return new Utility.LockTable(tables, name, in.accept("nowait"));
   }
 
   private Statement comment() throws ParseException {
@@ -174,7 +176,7 @@ final class UtilityParser {
     }
     in.expect(IS);
     String text = in.accept(NULL) ? null : statements.string();
-    return new Statement.Comment(kind.toString(), name, text);
+    return new Ddl.Comment(kind.toString(), name, text);
   }
 
   /// Behind ALTER DEFAULT.
@@ -195,7 +197,7 @@ final class UtilityParser {
       }
     }
     boolean revoke = in.next().value.equals("revoke");
-    return new Statement.GrantByDefault(roles, schemas, (Statement.Grant) grant(revoke, true));
+    return new Ddl.GrantByDefault(roles, schemas, (Ddl.Grant) grant(revoke, true));
   }
 
   /// @param byDefault on a kind of objects that will be made
@@ -257,14 +259,13 @@ final class UtilityParser {
     }
     boolean cascade = statements.cascade();
     if (kind == null) {
-      return new Statement.GrantRole(revoke, adminOnly, roles, grantees, withOption);
+      return new Ddl.GrantRole(revoke, adminOnly, roles, grantees, withOption);
     }
     var grant =
-        new Statement.Grant(
-            revoke, grantOnly, privileges, kind, objects, grantees, withOption, cascade);
+        new Ddl.Grant(revoke, grantOnly, privileges, kind, objects, grantees, withOption, cascade);
     return routines.isEmpty()
         ? grant
-        : new Statement.DefineRoutine(new RoutineChange.Grant(grant, routines));
+        : new Ddl.DefineRoutine(new RoutineChange.Grant(grant, routines));
   }
 
   private List<SqlIdentifier> roles() throws ParseException {
@@ -286,7 +287,7 @@ final class UtilityParser {
       in.expect(TO);
       newOwner = new RoleParser(statements).role();
     }
-    return new Statement.Owned(roles, newOwner, statements.cascade());
+    return new Ddl.Owned(roles, newOwner, statements.cascade());
   }
 
   private String futureKind() {

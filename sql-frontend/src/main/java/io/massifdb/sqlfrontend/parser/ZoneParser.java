@@ -6,9 +6,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.EQ
 
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ConfigureZone.ZoneOwner;
+import io.massifdb.sqlfrontend.tree.Ddl.ZoneValue;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.ConfigureZone.ZoneOwner;
-import io.massifdb.sqlfrontend.tree.Statement.ZoneValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +48,9 @@ final class ZoneParser {
     }
   }
 
-  Statement alterRelation(Statement.ObjectKind kind, SqlIdentifier name, boolean ifExists)
+  Statement alterRelation(Ddl.ObjectKind kind, SqlIdentifier name, boolean ifExists)
       throws ParseException {
-    if (kind != Statement.ObjectKind.TABLE && kind != Statement.ObjectKind.MATERIALIZED_VIEW) {
+    if (kind != Ddl.ObjectKind.TABLE && kind != Ddl.ObjectKind.MATERIALIZED_VIEW) {
       throw in.unsupported("ALTER " + kind + " ... CONFIGURE ZONE", in.peek(1));
     }
     return configure(ZoneOwner.TABLE, name, ifExists);
@@ -71,7 +72,7 @@ final class ZoneParser {
         } while (in.accept(COMMA));
       }
     }
-    return new Statement.ConfigureZone(target, name, ifExists, List.copyOf(values.values()));
+    return new Ddl.ConfigureZone(target, name, ifExists, List.copyOf(values.values()));
   }
 
   private ZoneValue value() throws ParseException {

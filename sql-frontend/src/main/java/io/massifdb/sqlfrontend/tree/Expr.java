@@ -165,7 +165,7 @@ public sealed interface Expr extends Node {
       WITHIN_GROUP,
       /// It means a procedure.
       PROCEDURE,
-      /// It means a procedure, which is not called: see [Statement.Call#argumentsQuery].
+      /// It means a procedure, which is not called: see [Utility.Call#argumentsQuery].
       ARGUMENTS,
       /// It never means a user's routine.
       BUILT_IN,

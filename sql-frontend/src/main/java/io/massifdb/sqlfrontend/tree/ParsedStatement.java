@@ -39,7 +39,7 @@ public record ParsedStatement(
     }
     String head = "DECLARE c CURSOR FOR ";
     return new ParsedStatement(
-        new Statement.DeclareCursor("c", false, false, false, query, sql),
+        new Utility.DeclareCursor("c", false, false, false, query, sql),
         head + sql,
         offset - head.length(),
         parameterCount,

@@ -127,7 +127,7 @@ public sealed interface RoutineChange {
   }
 
   /// @param routines what the objects of the grant are
-  record Grant(Statement.Grant grant, List<Name> routines) implements RoutineChange {
+  record Grant(Ddl.Grant grant, List<Name> routines) implements RoutineChange {
     @Override
     public String tag() {
       return grant.revoke() ? "REVOKE" : "GRANT";

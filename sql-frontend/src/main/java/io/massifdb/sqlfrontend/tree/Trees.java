@@ -229,7 +229,7 @@ public final class Trees {
           add(it.source(), it.condition());
           it.clauses().forEach(this::of);
         }
-        default -> {}
+        case Ddl _, Utility _, JobStatement _ -> {}
       }
     }
 

@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.tree;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -12,20 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// What CREATE, ALTER and DROP say of types and domains.
 public sealed interface TypeChange {
   /// CREATE TYPE ... AS ENUM.
-  record CreateEnum(SqlIdentifier name, List<String> labels) implements TypeChange {
-    @Override
-    public String tag() {
-      return "CREATE TYPE";
-    }
-  }
+  record CreateEnum(SqlIdentifier name, List<String> labels) implements TypeChange {}
 
   /// CREATE TYPE ... AS (name type, ...).
-  record CreateComposite(SqlIdentifier name, RowType fields) implements TypeChange {
-    @Override
-    public String tag() {
-      return "CREATE TYPE";
-    }
-  }
+  record CreateComposite(SqlIdentifier name, RowType fields) implements TypeChange {}
 
   /// CREATE TYPE ... AS RANGE.
   ///
@@ -37,46 +27,21 @@ public sealed interface TypeChange {
       @Nullable SqlIdentifier multirangeName,
       @Nullable String operatorClass,
       boolean hasDifference)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "CREATE TYPE";
-    }
-  }
+      implements TypeChange {}
 
   /// @param options by their names in lower case; `from` for the collation that is copied
   record CreateCollation(SqlIdentifier name, boolean ifNotExists, Map<String, String> options)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "CREATE COLLATION";
-    }
-  }
+      implements TypeChange {}
 
   /// RENAME TO, SET SCHEMA, or with neither REFRESH VERSION.
   record AlterCollation(
       SqlIdentifier name, @Nullable SqlIdentifier newName, @Nullable SqlIdentifier newSchema)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER COLLATION";
-    }
-  }
+      implements TypeChange {}
 
-  record SetCollationOwner(SqlIdentifier name, SqlIdentifier owner) implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER COLLATION";
-    }
-  }
+  record SetCollationOwner(SqlIdentifier name, SqlIdentifier owner) implements TypeChange {}
 
   record DropCollations(List<SqlIdentifier> names, boolean ifExists, boolean cascade)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "DROP COLLATION";
-    }
-  }
+      implements TypeChange {}
 
   record CreateDomain(
       SqlIdentifier name,
@@ -84,12 +49,7 @@ public sealed interface TypeChange {
       boolean notNull,
       Statement.@Nullable Expression defaultValue,
       List<TableConstraint.Check> checks)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "CREATE DOMAIN";
-    }
-  }
+      implements TypeChange {}
 
   /// ALTER TYPE ... ADD VALUE.
   ///
@@ -100,120 +60,63 @@ public sealed interface TypeChange {
       boolean ifNotExists,
       @Nullable String neighbour,
       boolean before)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER TYPE";
-    }
-  }
+      implements TypeChange {}
 
-  record RenameLabel(SqlIdentifier name, String label, String newLabel) implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER TYPE";
-    }
-  }
+  record RenameLabel(SqlIdentifier name, String label, String newLabel) implements TypeChange {}
 
   /// ALTER TYPE ... ADD, DROP, ALTER and RENAME ATTRIBUTE.
-  record AlterFields(SqlIdentifier name, List<FieldChange> changes) implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER TYPE";
-    }
-  }
+  record AlterFields(SqlIdentifier name, List<FieldChange> changes) implements TypeChange {}
 
   record RenameDomainCheck(SqlIdentifier name, String constraint, String newName)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER DOMAIN";
-    }
-  }
+      implements TypeChange {}
 
-  record ValidateDomainCheck(SqlIdentifier name, String constraint) implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER DOMAIN";
-    }
-  }
+  record ValidateDomainCheck(SqlIdentifier name, String constraint) implements TypeChange {}
 
-  record Rename(SqlIdentifier name, boolean domain, String newName) implements TypeChange {
-    @Override
-    public String tag() {
-      return domain ? "ALTER DOMAIN" : "ALTER TYPE";
-    }
-  }
+  record Rename(SqlIdentifier name, boolean domain, String newName) implements TypeChange {}
 
-  record SetSchema(SqlIdentifier name, boolean domain, SqlIdentifier schema) implements TypeChange {
-    @Override
-    public String tag() {
-      return domain ? "ALTER DOMAIN" : "ALTER TYPE";
-    }
-  }
+  record SetSchema(SqlIdentifier name, boolean domain, SqlIdentifier schema)
+      implements TypeChange {}
 
-  record SetOwner(SqlIdentifier name, boolean domain, SqlIdentifier owner) implements TypeChange {
-    @Override
-    public String tag() {
-      return domain ? "ALTER DOMAIN" : "ALTER TYPE";
-    }
-  }
+  record SetOwner(SqlIdentifier name, boolean domain, SqlIdentifier owner) implements TypeChange {}
 
   /// ALTER DOMAIN ... SET or DROP DEFAULT.
   record SetDomainDefault(SqlIdentifier name, Statement.@Nullable Expression value)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER DOMAIN";
-    }
-  }
+      implements TypeChange {}
 
   /// ALTER DOMAIN ... SET or DROP NOT NULL.
-  record SetDomainNotNull(SqlIdentifier name, boolean notNull) implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER DOMAIN";
-    }
-  }
+  record SetDomainNotNull(SqlIdentifier name, boolean notNull) implements TypeChange {}
 
   record AddDomainCheck(SqlIdentifier name, TableConstraint.Check check, boolean notValid)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER DOMAIN";
-    }
-  }
+      implements TypeChange {}
 
   record DropDomainCheck(SqlIdentifier name, String constraint, boolean ifExists)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return "ALTER DOMAIN";
-    }
-  }
+      implements TypeChange {}
 
   /// CREATE CAST ... WITH INOUT: a conversion by the text of the value.
-  record CreateCast(SqlType source, SqlType target, Casts.Context context) implements TypeChange {
-    @Override
-    public String tag() {
-      return "CREATE CAST";
-    }
-  }
+  record CreateCast(SqlType source, SqlType target, Casts.Context context) implements TypeChange {}
 
-  record DropCast(SqlType source, SqlType target, boolean ifExists) implements TypeChange {
-    @Override
-    public String tag() {
-      return "DROP CAST";
-    }
-  }
+  record DropCast(SqlType source, SqlType target, boolean ifExists) implements TypeChange {}
 
   record Drop(List<SqlIdentifier> names, boolean domain, boolean ifExists, boolean cascade)
-      implements TypeChange {
-    @Override
-    public String tag() {
-      return domain ? "DROP DOMAIN" : "DROP TYPE";
-    }
-  }
+      implements TypeChange {}
 
   /// The command tag.
-  String tag();
+  default String tag() {
+    return switch (this) {
+      case CreateEnum _, CreateComposite _, CreateRange _ -> "CREATE TYPE";
+      case AddLabel _, RenameLabel _, AlterFields _ -> "ALTER TYPE";
+      case Rename it -> it.domain() ? "ALTER DOMAIN" : "ALTER TYPE";
+      case SetSchema it -> it.domain() ? "ALTER DOMAIN" : "ALTER TYPE";
+      case SetOwner it -> it.domain() ? "ALTER DOMAIN" : "ALTER TYPE";
+      case Drop it -> it.domain() ? "DROP DOMAIN" : "DROP TYPE";
+      case CreateDomain _ -> "CREATE DOMAIN";
+      case SetDomainDefault _, SetDomainNotNull _, AddDomainCheck _ -> "ALTER DOMAIN";
+      case DropDomainCheck _, RenameDomainCheck _, ValidateDomainCheck _ -> "ALTER DOMAIN";
+      case CreateCollation _ -> "CREATE COLLATION";
+      case AlterCollation _, SetCollationOwner _ -> "ALTER COLLATION";
+      case DropCollations _ -> "DROP COLLATION";
+      case CreateCast _ -> "CREATE CAST";
+      case DropCast _ -> "DROP CAST";
+    };
+  }
 }

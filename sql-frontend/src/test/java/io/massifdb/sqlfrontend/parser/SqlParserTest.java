@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.IntervalFields;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.LockingClause;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -94,8 +95,7 @@ final class SqlParserTest {
 
   @Test
   void namesAreLowerCasedQuotedOnesAreNotAndLongOnesAreCut() {
-    Statement.CreateTable table =
-        (Statement.CreateTable) one("create table Foo (\"Bar\" INT, BAZ Text)");
+    Ddl.CreateTable table = (Ddl.CreateTable) one("create table Foo (\"Bar\" INT, BAZ Text)");
     assertThat(table.name().getSimple()).isEqualTo("foo");
     assertThat(table.columns())
         .extracting(it -> it.name().getSimple())
@@ -133,14 +133,14 @@ final class SqlParserTest {
 
   @Test
   void typesWithAllTheirWords() {
-    Statement.CreateTable table =
-        (Statement.CreateTable)
+    Ddl.CreateTable table =
+        (Ddl.CreateTable)
             one(
                 "create table t (a serial, b character varying(5), c double precision,"
                     + " d timestamp(3) with time zone, e numeric(8,2)[], f time without time zone,"
                     + " g bigserial primary key, h char, i interval day to second(2), j \"char\")");
     assertThat(table.columns())
-        .extracting(Statement.ColumnDefinition::type)
+        .extracting(Ddl.ColumnDefinition::type)
         .containsExactly(
             SqlType.INT4,
             SqlType.varchar(5),
@@ -158,16 +158,16 @@ final class SqlParserTest {
 
   @Test
   void defaultsAndChecksKeepTheirText() {
-    Statement.CreateTable table =
-        (Statement.CreateTable)
+    Ddl.CreateTable table =
+        (Ddl.CreateTable)
             one("create table t (a int default  1 + 2 not null, check (a > 0 and a < 10))");
-    Statement.ColumnDefinition column = table.columns().getFirst();
+    Ddl.ColumnDefinition column = table.columns().getFirst();
     assertThat(column.defaultValue())
         .isNotNull()
         .extracting(Statement.Expression::sql)
         .isEqualTo("1 + 2");
     assertThat(column.nullable()).isFalse();
-    assertThat(((Statement.TableConstraint.Check) table.constraints().getFirst()).condition().sql())
+    assertThat(((Ddl.TableConstraint.Check) table.constraints().getFirst()).condition().sql())
         .isEqualTo("a > 0 and a < 10");
   }
 

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.testkit.ThrowawayPostgres;
@@ -35,12 +37,12 @@ final class PrivilegeMatrixTest {
   @Test
   void everyKindOfStatementHasARow() throws IOException {
     Set<String> missing = new TreeSet<>();
-    Stream.of(Statement.class, Statement.AlterAction.class, TypeChange.class)
+    Stream.of(Statement.class, Ddl.AlterAction.class, TypeChange.class)
         .flatMap(PrivilegeMatrixTest::kinds)
         // PostgreSQL has none of these, and they need files or jobs. BackupTest has their rule.
-        .filter(kind -> !Statement.JobStatement.class.isAssignableFrom(kind))
+        .filter(kind -> !JobStatement.class.isAssignableFrom(kind))
         .forEach(kind -> missing.add(kind.getName()));
-    Arrays.stream(Statement.ObjectKind.values()).forEach(kind -> missing.add("DROP " + kind));
+    Arrays.stream(Ddl.ObjectKind.values()).forEach(kind -> missing.add("DROP " + kind));
     for (PrivilegeMatrix.Row row : PrivilegeMatrix.read().rows()) {
       // Only a statement that some role can run counts; the parser may refuse the others.
       if (row.outcomes().contains("ok") || row.outcomes().contains("warn")) {
@@ -60,10 +62,9 @@ final class PrivilegeMatrixTest {
   private static List<String> kinds(Statement statement) {
     List<String> kinds = new ArrayList<>(List.of(statement.getClass().getName()));
     switch (statement) {
-      case Statement.Alter alter ->
-          alter.actions().forEach(it -> kinds.add(it.getClass().getName()));
-      case Statement.DefineType define -> kinds.add(define.change().getClass().getName());
-      case Statement.Drop drop -> kinds.add("DROP " + drop.kind());
+      case Ddl.Alter alter -> alter.actions().forEach(it -> kinds.add(it.getClass().getName()));
+      case Ddl.DefineType define -> kinds.add(define.change().getClass().getName());
+      case Ddl.Drop drop -> kinds.add("DROP " + drop.kind());
       default -> {}
     }
     return kinds;

@@ -10,13 +10,14 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.retry.Attempts;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -177,7 +178,7 @@ public final class NestedStatements {
     if (!Objects.requireNonNull(current).readOnly) {
       transaction.statementBegins();
     }
-    if (!StatementKinds.isPlanned(statement.parsed().statement())) {
+    if (!(statement.parsed().statement() instanceof Statement.Planned)) {
       return command(statement.parsed(), bindings, sink);
     }
     long wanted = sink.wanted();
@@ -229,17 +230,17 @@ public final class NestedStatements {
     if (invocation.readOnly) {
       throw notVolatile(verb(parsed.sql()));
     }
-    if (!(statement instanceof Statement.Notify)) { // equal notifications are sent once
+    if (!(statement instanceof Utility.Notify)) { // equal notifications are sent once
       transaction.nesting().noteNestedEffect();
     }
-    if (!(statement instanceof Statement.SetTransaction
-        || statement instanceof Statement.SetVariable)) { // these may have to come before any query
+    if (!(statement instanceof Utility.SetTransaction
+        || statement instanceof Utility.SetVariable)) { // these may have to come before any query
       invocation.beforeStatement();
     }
     boolean holdsQuery =
-        statement instanceof Statement.CreateTableAs
-            || statement instanceof Statement.Explain
-            || statement instanceof Statement.Call;
+        statement instanceof Ddl.CreateTableAs
+            || statement instanceof Utility.Explain
+            || statement instanceof Utility.Call;
     Arguments arguments =
         holdsQuery || parsed.parameterCount() > 0
             ? new Arguments(

@@ -12,11 +12,11 @@ import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.routine.CompiledRoutine;
 import io.massifdb.sqlengine.execution.routine.RoutineInstance;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -69,7 +69,7 @@ final class SqlRoutine implements CompiledRoutine {
       throw new SqlException(
           SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + statement.parameterCount());
     }
-    if (routine.body().isStandard() && !StatementKinds.isPlanned(statement.statement())) {
+    if (routine.body().isStandard() && !(statement.statement() instanceof Statement.Planned)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "only queries and changes of rows are supported in an unquoted SQL function body");
@@ -82,7 +82,7 @@ final class SqlRoutine implements CompiledRoutine {
         Bindings.of(inputs, Collections.nCopies(inputs.size(), null), new AsWritten(names));
     List<PlannedStatement> plans = new ArrayList<>();
     for (int i = 0; i < parsed.size(); i++) {
-      if (StatementKinds.isPlanned(parsed.get(i).statement())) {
+      if (parsed.get(i).statement() instanceof Statement.Planned) {
         plans.add(nested.plan(statements.get(i), none));
       }
     }
@@ -165,7 +165,8 @@ final class SqlRoutine implements CompiledRoutine {
   }
 
   private ResultShape lastShape(Bindings bindings) {
-    boolean planned = !parsed.isEmpty() && StatementKinds.isPlanned(parsed.getLast().statement());
+    boolean planned =
+        !parsed.isEmpty() && parsed.getLast().statement() instanceof Statement.Planned;
     try {
       return shape(planned ? nested.plan(statements.getLast(), bindings).types() : List.of());
     } catch (SqlException e) {

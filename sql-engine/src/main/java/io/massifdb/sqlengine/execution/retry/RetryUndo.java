@@ -1,8 +1,8 @@
 package io.massifdb.sqlengine.execution.retry;
 
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -43,16 +43,16 @@ public final class RetryUndo {
   public void aboutToRun(Statement statement) {
     possible &=
         switch (statement) {
-          case Statement.Begin _,
-              Statement.Commit _,
-              Statement.SetTransaction _,
-              Statement.SetVariable _,
-              Statement.SetConstraints _,
-              Statement.Savepoint _,
-              Statement.Release _,
-              Statement.RollbackTo _ ->
+          case Utility.Begin _,
+              Utility.Commit _,
+              Utility.SetTransaction _,
+              Utility.SetVariable _,
+              Utility.SetConstraints _,
+              Utility.Savepoint _,
+              Utility.Release _,
+              Utility.RollbackTo _ ->
               true;
-          default -> StatementKinds.isPlanned(statement);
+          default -> statement instanceof Statement.Planned;
         };
   }
 

@@ -17,8 +17,10 @@ import io.massifdb.sqlengine.statement.ddl.DdlContexts;
 import io.massifdb.sqlengine.statement.job.JobCommands;
 import io.massifdb.sqlengine.statement.job.ShowJobsCommand;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /**
@@ -84,69 +86,69 @@ public final class CommandRunner {
   void run(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     contexts.authorize(parsed.statement());
     switch (parsed.statement()) {
-      case Statement.Begin begin -> transactions.begin(begin, parsed.asOf());
-      case Statement.Commit(boolean chain) -> transactions.end(/* commit= */ true, chain);
-      case Statement.Rollback(boolean chain) -> transactions.end(/* commit= */ false, chain);
-      case Statement.Savepoint(String name) -> transactions.savepoint(name);
-      case Statement.Release(String name) -> transactions.release(name);
-      case Statement.RollbackTo(String name) -> transactions.rollbackTo(name);
-      case Statement.SetTransaction set -> transactions.setTransaction(set, parsed.asOf());
-      case Statement.SetConstraints(var names, boolean deferred) ->
+      case Utility.Begin begin -> transactions.begin(begin, parsed.asOf());
+      case Utility.Commit(boolean chain) -> transactions.end(/* commit= */ true, chain);
+      case Utility.Rollback(boolean chain) -> transactions.end(/* commit= */ false, chain);
+      case Utility.Savepoint(String name) -> transactions.savepoint(name);
+      case Utility.Release(String name) -> transactions.release(name);
+      case Utility.RollbackTo(String name) -> transactions.rollbackTo(name);
+      case Utility.SetTransaction set -> transactions.setTransaction(set, parsed.asOf());
+      case Utility.SetConstraints(var names, boolean deferred) ->
           transactions.setConstraints(names, deferred);
-      case Statement.LockTable lock -> transactions.lockTable(lock);
-      case Statement.SetVariable set -> {
+      case Utility.LockTable lock -> transactions.lockTable(lock);
+      case Utility.SetVariable set -> {
         clusterSettings.warnIfNamed(set.name());
         settings.set(set);
       }
-      case Statement.Reset(String name) -> settings.reset(name);
-      case Statement.Show(String name) when name.equals("jobs") -> showJobs.run(describeRows);
-      case Statement.Show(String name) -> settings.show(name, describeRows);
-      case Statement.ClusterSettingStatement setting -> clusterSettings.run(setting, describeRows);
-      case Statement.Discard(String what) -> discard.run(what);
-      case Statement.Explain statement
-          when statement.statement() instanceof Statement.Execute execute ->
+      case Utility.Reset(String name) -> settings.reset(name);
+      case Utility.Show(String name) when name.equals("jobs") -> showJobs.run(describeRows);
+      case Utility.Show(String name) -> settings.show(name, describeRows);
+      case Utility.ClusterSettingStatement setting -> clusterSettings.run(setting, describeRows);
+      case Utility.Discard(String what) -> discard.run(what);
+      case Utility.Explain statement
+          when statement.statement() instanceof Utility.Execute execute ->
           explain.run(statement, prepared.bind(execute), describeRows);
-      case Statement.Explain statement -> explain.run(statement, parsed, arguments, describeRows);
-      case Statement.Prepare prepare -> prepared.prepare(prepare, parsed.sql());
-      case Statement.Execute execute -> {
+      case Utility.Explain statement -> explain.run(statement, parsed, arguments, describeRows);
+      case Utility.Prepare prepare -> prepared.prepare(prepare, parsed.sql());
+      case Utility.Execute execute -> {
         ParsedStatement command = prepared.execute(execute, arguments, describeRows);
         if (command != null) {
           run(command, arguments, describeRows);
         }
       }
-      case Statement.Deallocate(String name) -> prepared.deallocate(name);
-      case Statement.DeclareCursor cursor -> {
+      case Utility.Deallocate(String name) -> prepared.deallocate(name);
+      case Utility.DeclareCursor cursor -> {
         arguments.requireFor(parsed);
         cursors.declare(cursor, arguments);
       }
-      case Statement.Fetch fetch -> cursors.fetch(fetch, arguments, describeRows);
-      case Statement.CloseCursor(String name) -> cursors.close(name);
-      case Statement.Analyze analyze -> maintenance.analyze(analyze);
-      case Statement.CheckTable check -> maintenance.checkTable(check, describeRows);
-      case Statement.JobStatement job -> jobs.run(job, parsed, arguments, describeRows);
-      case Statement.Call call -> calls.run(call, parsed, arguments, describeRows);
-      case Statement.Do block -> resources.plPgSql().run(block);
-      case Statement.Upkeep upkeep -> maintenance.upkeep(upkeep);
-      case Statement.AlterLargeObject(long oid, SqlIdentifier owner) -> {
+      case Utility.Fetch fetch -> cursors.fetch(fetch, arguments, describeRows);
+      case Utility.CloseCursor(String name) -> cursors.close(name);
+      case Utility.Analyze analyze -> maintenance.analyze(analyze);
+      case Utility.CheckTable check -> maintenance.checkTable(check, describeRows);
+      case JobStatement job -> jobs.run(job, parsed, arguments, describeRows);
+      case Utility.Call call -> calls.run(call, parsed, arguments, describeRows);
+      case Utility.Do block -> resources.plPgSql().run(block);
+      case Utility.Upkeep upkeep -> maintenance.upkeep(upkeep);
+      case Utility.AlterLargeObject(long oid, SqlIdentifier owner) -> {
         transaction.ensure();
         transaction.open().beginStatement();
         resources.largeObjects().changeOwner(oid, contexts.current().roleName(owner));
         results.commandComplete("ALTER LARGE OBJECT");
       }
-      case Statement.Listen(String channel) -> {
+      case Utility.Listen(String channel) -> {
         resources.notifications().request(new NotificationRequests.Request.Listen(channel));
         results.commandComplete("LISTEN");
       }
-      case Statement.Unlisten(String channel) -> {
+      case Utility.Unlisten(String channel) -> {
         resources.notifications().request(new NotificationRequests.Request.Unlisten(channel));
         results.commandComplete("UNLISTEN");
       }
-      case Statement.Notify(String channel, String payload) -> {
+      case Utility.Notify(String channel, String payload) -> {
         resources.notifications().send(channel, payload);
         results.commandComplete("NOTIFY");
       }
-      case Statement.Copy copy when !copy.from() -> copyRunner.out(copy);
-      case Statement.Copy _ -> throw unsupported("COPY FROM STDIN in the extended query protocol");
+      case Utility.Copy copy when !copy.from() -> copyRunner.out(copy);
+      case Utility.Copy _ -> throw unsupported("COPY FROM STDIN in the extended query protocol");
       case Statement other -> throw unsupported(other.getClass().getSimpleName());
     }
   }

@@ -15,7 +15,7 @@ import io.massifdb.sqlengine.statement.explain.ExplainText;
 import io.massifdb.sqlengine.statement.explain.Explainer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 
 /** Runs an EXPLAIN statement and writes the lines that {@link Explainer} makes. */
@@ -49,10 +49,7 @@ public final class ExplainCommand {
   }
 
   public void run(
-      Statement.Explain explain,
-      ParsedStatement parsed,
-      Arguments arguments,
-      boolean describeRows) {
+      Utility.Explain explain, ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     Explainer explainer = new Explainer(planner, clock, executor, explain);
 
     ParsedStatement inner =
@@ -66,14 +63,14 @@ public final class ExplainCommand {
   }
 
   /** EXPLAIN EXECUTE. */
-  public void run(Statement.Explain explain, Portal portal, boolean describeRows) {
+  public void run(Utility.Explain explain, Portal portal, boolean describeRows) {
     ParsedStatement inner = portal.statement().parsed();
     if (inner == null || inner.asOf() != null) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "this prepared statement cannot be explained");
     }
-    Statement.Explain resolved =
-        new Statement.Explain(inner.statement(), explain.analyze(), explain.options());
+    Utility.Explain resolved =
+        new Utility.Explain(inner.statement(), explain.analyze(), explain.options());
     write(
         new Explainer(planner, clock, executor, resolved),
         explain,
@@ -84,7 +81,7 @@ public final class ExplainCommand {
 
   private void write(
       Explainer explainer,
-      Statement.Explain explain,
+      Utility.Explain explain,
       ParsedStatement inner,
       Arguments arguments,
       boolean describeRows) {

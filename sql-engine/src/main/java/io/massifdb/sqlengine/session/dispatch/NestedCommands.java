@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the commands and the DDL of routines as those of the client are run. */
@@ -31,8 +32,8 @@ public record NestedCommands(
     if (lasting != null) {
       throw OwnerWork.refused(lasting);
     }
-    if (parsed.statement() instanceof Statement.Prepare
-        || parsed.statement() instanceof Statement.Deallocate) {
+    if (parsed.statement() instanceof Utility.Prepare
+        || parsed.statement() instanceof Utility.Deallocate) {
       round.giveUp();
       transaction.nesting().neverRepeat(); // a rollback would not take it back
     }
@@ -42,20 +43,20 @@ public record NestedCommands(
   /// How the statement changes the session beyond its own end; null if it does not.
   private static @Nullable String lastingEffect(Statement statement) {
     return switch (statement) {
-      case Statement.Prepare _ -> "execute PREPARE";
-      case Statement.Deallocate _ -> "execute DEALLOCATE";
-      case Statement.Discard _ -> "execute DISCARD";
-      case Statement.CloseCursor _ -> "execute CLOSE";
-      case Statement.Listen _ -> "execute LISTEN";
-      case Statement.Unlisten _ -> "execute UNLISTEN";
-      case Statement.DeclareCursor cursor when cursor.hold() -> "create a cursor WITH HOLD";
+      case Utility.Prepare _ -> "execute PREPARE";
+      case Utility.Deallocate _ -> "execute DEALLOCATE";
+      case Utility.Discard _ -> "execute DISCARD";
+      case Utility.CloseCursor _ -> "execute CLOSE";
+      case Utility.Listen _ -> "execute LISTEN";
+      case Utility.Unlisten _ -> "execute UNLISTEN";
+      case Utility.DeclareCursor cursor when cursor.hold() -> "create a cursor WITH HOLD";
       default -> null;
     };
   }
 
   @Override
   public void endTransaction(boolean commit, boolean chain) {
-    Statement.TransactionModes modes = transaction.characteristics().modes();
+    Utility.TransactionModes modes = transaction.characteristics().modes();
     try {
       if (commit) {
         cursors.holdAll();

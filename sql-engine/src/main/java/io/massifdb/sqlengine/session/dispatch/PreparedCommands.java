@@ -15,7 +15,6 @@ import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.session.resources.SessionState;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.statement.prepared.StatementDescriber;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
@@ -25,6 +24,7 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.txnlayer.IsolationLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class PreparedCommands {
     this.portalRunner = portalRunner;
   }
 
-  public void prepare(Statement.Prepare prepare, String text) {
+  public void prepare(Utility.Prepare prepare, String text) {
     if (statements.containsKey(prepare.name())) {
       throw new SqlException(
           SqlState.DUPLICATE_PREPARED_STATEMENT,
@@ -99,7 +99,7 @@ public final class PreparedCommands {
    * caller runs as a command.
    */
   public @Nullable ParsedStatement execute(
-      Statement.Execute execute, Arguments arguments, boolean describeRows) {
+      Utility.Execute execute, Arguments arguments, boolean describeRows) {
     PreparedStatement prepared = named(execute);
     ParsedStatement parsed = prepared.parsed();
     if (parsed == null) {
@@ -108,7 +108,7 @@ public final class PreparedCommands {
     }
     List<@Nullable Object> values = values(execute, prepared);
     transaction.ensure();
-    if (!StatementKinds.isPlanned(parsed.statement())) {
+    if (!(parsed.statement() instanceof Statement.Planned)) {
       return SqlParser.parseOne(prepared.sql());
     }
     Portal portal = new Portal(prepared, values, arguments.formats());
@@ -152,12 +152,12 @@ public final class PreparedCommands {
   }
 
   /** For EXPLAIN EXECUTE: the prepared statement with its values. */
-  public Portal bind(Statement.Execute execute) {
+  public Portal bind(Utility.Execute execute) {
     PreparedStatement prepared = named(execute);
     return new Portal(prepared, values(execute, prepared), new short[0]);
   }
 
-  private List<@Nullable Object> values(Statement.Execute execute, PreparedStatement prepared) {
+  private List<@Nullable Object> values(Utility.Execute execute, PreparedStatement prepared) {
     List<SqlType> types = prepared.parameterTypes();
     if (types.size() != execute.arguments().size()) {
       throw new SqlException(
@@ -173,7 +173,7 @@ public final class PreparedCommands {
     return values;
   }
 
-  private PreparedStatement named(Statement.Execute execute) {
+  private PreparedStatement named(Utility.Execute execute) {
     PreparedStatement prepared = statements.get(execute.name());
     if (prepared == null) {
       throw noStatement(execute.name());

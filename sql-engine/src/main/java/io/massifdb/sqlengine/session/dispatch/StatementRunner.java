@@ -14,13 +14,14 @@ import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.plan.SessionPlans;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portal;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.statement.ddl.DdlRunner;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,7 +60,7 @@ public final class StatementRunner {
 
   /** A statement of a simple query: describes its rows itself, always in text. */
   public void runSimple(ParsedStatement parsed) {
-    if (!StatementKinds.isPlanned(parsed.statement())) {
+    if (!(parsed.statement() instanceof Statement.Planned)) {
       runCommand(parsed, Arguments.NONE, true);
       return;
     }
@@ -125,7 +126,7 @@ public final class StatementRunner {
       results.commandComplete("SELECT 0");
       return;
     }
-    if (!StatementKinds.isPlanned(parsed.statement())) {
+    if (!(parsed.statement() instanceof Statement.Planned)) {
       runCommand(parsed, portal.arguments(), false);
       portal.finish();
       return;
@@ -134,7 +135,7 @@ public final class StatementRunner {
   }
 
   void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
-    boolean isDdl = StatementKinds.isDdl(parsed.statement());
+    boolean isDdl = parsed.statement() instanceof Ddl;
     Runnable body =
         isDdl
             ? () -> ddl.run(parsed, arguments)

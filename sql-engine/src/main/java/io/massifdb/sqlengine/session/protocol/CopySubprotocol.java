@@ -13,7 +13,7 @@ import io.massifdb.sqlengine.statement.copy.CopyRunner;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ public final class CopySubprotocol {
   /**
    * @param ofPortal the copy is part of an extended query
    */
-  public void begin(ParsedStatement statement, Statement.Copy from, boolean ofPortal) {
+  public void begin(ParsedStatement statement, Utility.Copy from, boolean ofPortal) {
     lifecycle.begin(statement.sql());
     copyTimeout = lifecycle.startTimeout();
     try {

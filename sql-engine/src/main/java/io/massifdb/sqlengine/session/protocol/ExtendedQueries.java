@@ -22,6 +22,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -204,7 +205,7 @@ public final class ExtendedQueries {
         last && !(parsed.statement() instanceof Statement.Query) ? writer.mark() : NOWHERE;
     lifecycle.textArrives(portal.statement().message());
     lifecycle.admit(parsed.statement());
-    if (parsed.statement() instanceof Statement.Copy from && from.from()) {
+    if (parsed.statement() instanceof Utility.Copy from && from.from()) {
       copy.begin(parsed, from, true);
       portal.finish();
       return;

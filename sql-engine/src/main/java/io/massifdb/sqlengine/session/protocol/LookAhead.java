@@ -10,10 +10,10 @@ import io.massifdb.pgwire.Upcoming;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.txnlayer.KeyRead;
 import io.massifdb.txnlayer.Transaction;
 import java.util.ArrayList;
@@ -157,7 +157,7 @@ final class LookAhead {
     ParsedStatement parsed = statement.parsed();
     if (parsed == null
         || parsed.asOf() != null
-        || !StatementKinds.isPlanned(parsed.statement())
+        || !(parsed.statement() instanceof Statement.Planned)
         || bind.parameters().size() != statement.parameterTypes().size()) {
       return false;
     }

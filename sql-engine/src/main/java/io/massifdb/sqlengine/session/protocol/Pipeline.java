@@ -5,10 +5,10 @@ import io.massifdb.pgwire.Upcoming;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Portal;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Statement;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ final class Pipeline {
         && portal.cursor() == null
         && !portal.isFinished()
         && parsed.asOf() == null
-        && StatementKinds.isPlanned(parsed.statement());
+        && parsed.statement() instanceof Statement.Planned;
   }
 
   /** For a portal that {@link #mayTakePart}; {@code alone} runs it as any other. */

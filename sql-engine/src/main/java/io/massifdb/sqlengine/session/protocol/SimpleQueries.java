@@ -17,7 +17,7 @@ import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.fingerprint.FingerprintLexer;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.systemcatalog.function.CalledFunction;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class SimpleQueries {
       left--;
       lifecycle.parsedNotices(statement);
       lifecycle.admit(statement.statement());
-      if (statement.statement() instanceof Statement.Copy from && from.from()) {
+      if (statement.statement() instanceof Utility.Copy from && from.from()) {
         if (left > 0) {
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,

@@ -4,9 +4,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
 import io.massifdb.sqlfrontend.lexer.Redaction;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.ObjectKind;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +57,7 @@ public final class SessionAudit {
       return;
     }
     AuditEvent event = event(kind, parsed.sql());
-    if (parsed.statement() instanceof Statement.ClusterSettingStatement.Set set) {
+    if (parsed.statement() instanceof Utility.ClusterSettingStatement.Set set) {
       event = event.with("value", set.value()); // No cluster setting is a secret.
     }
     running = event;
@@ -72,27 +75,23 @@ public final class SessionAudit {
 
   private static @Nullable Kind kind(Statement statement, boolean definition) {
     return switch (statement) {
-      case Statement.CreateRole _, Statement.AlterRole _, Statement.GrantRole _ -> Kind.ROLE;
-      case Statement.Drop drop when drop.kind() == ObjectKind.ROLE -> Kind.ROLE;
-      case Statement.Alter alter when alter.kind() == ObjectKind.ROLE -> Kind.ROLE;
-      case Statement.AlterSettings alter when alter.kind() == ObjectKind.ROLE -> Kind.ROLE;
-      case Statement.Alter alter when alter.actions().stream().anyMatch(SessionAudit::splits) ->
+      case Ddl.CreateRole _, Ddl.AlterRole _, Ddl.GrantRole _ -> Kind.ROLE;
+      case Ddl.Drop drop when drop.kind() == ObjectKind.ROLE -> Kind.ROLE;
+      case Ddl.Alter alter when alter.kind() == ObjectKind.ROLE -> Kind.ROLE;
+      case Ddl.AlterSettings alter when alter.kind() == ObjectKind.ROLE -> Kind.ROLE;
+      case Ddl.Alter alter when alter.actions().stream().anyMatch(SessionAudit::splits) ->
           Kind.ADMIN;
-      case Statement.JobStatement job -> job.isShow() ? null : Kind.ADMIN;
-      case Statement.ClusterSettingStatement.Set _ -> Kind.ADMIN;
-      case Statement.Grant _,
-          Statement.GrantByDefault _,
-          Statement.Owned _,
-          Statement.AlterLargeObject _ ->
+      case JobStatement job -> job.isShow() ? null : Kind.ADMIN;
+      case Utility.ClusterSettingStatement.Set _ -> Kind.ADMIN;
+      case Ddl.Grant _, Ddl.GrantByDefault _, Ddl.Owned _, Utility.AlterLargeObject _ ->
           Kind.PRIVILEGE;
       default -> definition ? Kind.DDL : null;
     };
   }
 
   /** These take effect at once, whatever becomes of the transaction. */
-  private static boolean splits(Statement.AlterAction action) {
-    return action instanceof Statement.AlterAction.SplitAt
-        || action instanceof Statement.AlterAction.Unsplit;
+  private static boolean splits(Ddl.AlterAction action) {
+    return action instanceof Ddl.AlterAction.SplitAt || action instanceof Ddl.AlterAction.Unsplit;
   }
 
   /** The client is about to get this error. */

@@ -10,7 +10,10 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -154,90 +157,86 @@ public final class Authorizer {
           Statement.Update _,
           Statement.Delete _,
           Statement.Merge _,
-          Statement.Copy _,
-          Statement.Explain _,
-          Statement.Call _,
-          Statement.Execute _,
-          Statement.DeclareCursor _ ->
+          Utility.Copy _,
+          Utility.Explain _,
+          Utility.Call _,
+          Utility.Execute _,
+          Utility.DeclareCursor _ ->
           Fixed.PRIVILEGES_OF_PLAN;
-      case Statement.Begin _,
-          Statement.Commit _,
-          Statement.Rollback _,
-          Statement.Savepoint _,
-          Statement.Release _,
-          Statement.RollbackTo _,
-          Statement.SetTransaction _,
-          Statement.SetConstraints _,
-          Statement.Reset _,
-          Statement.Discard _,
-          Statement.Prepare _,
-          Statement.Deallocate _,
-          Statement.Fetch _,
-          Statement.CloseCursor _,
-          Statement.Listen _,
-          Statement.Notify _,
-          Statement.Unlisten _ ->
+      case Utility.Begin _,
+          Utility.Commit _,
+          Utility.Rollback _,
+          Utility.Savepoint _,
+          Utility.Release _,
+          Utility.RollbackTo _,
+          Utility.SetTransaction _,
+          Utility.SetConstraints _,
+          Utility.Reset _,
+          Utility.Discard _,
+          Utility.Prepare _,
+          Utility.Deallocate _,
+          Utility.Fetch _,
+          Utility.CloseCursor _,
+          Utility.Listen _,
+          Utility.Notify _,
+          Utility.Unlisten _ ->
           Fixed.ANY_ROLE;
-      case Statement.SetVariable _, // checkSetRole, checkSetSessionAuthorization
-          Statement.Show _, // maySeeJob
-          Statement.Analyze _, // mayAnalyze
-          Statement.AlterLargeObject _ -> // checkLargeObject, checkNewOwner
+      case Utility.SetVariable _, // checkSetRole, checkSetSessionAuthorization
+          Utility.Show _, // maySeeJob
+          Utility.Analyze _, // mayAnalyze
+          Utility.AlterLargeObject _ -> // checkLargeObject, checkNewOwner
           Fixed.ITEM_BY_ITEM;
-      case Statement.Upkeep upkeep ->
+      case Utility.Upkeep upkeep ->
           upkeep.command().equals("CHECKPOINT")
               ? new Requires(role -> role.superuser("do CHECKPOINT"))
               : Fixed.ANY_ROLE; // the others do nothing
-      case Statement.JobStatement job ->
-          new Requires(role -> role.superuser("do " + job.command()));
-      case Statement.ClusterSettingStatement _ ->
+      case JobStatement job -> new Requires(role -> role.superuser("do " + job.command()));
+      case Utility.ClusterSettingStatement _ ->
           new Requires(role -> role.superuser("show or change cluster settings"));
-      case Statement.Do block -> new Requires(role -> role.useLanguage(block.language()));
-      case Statement.LockTable lock -> new Requires(role -> role.lock(lock));
-      case Statement.Truncate truncate -> new Requires(role -> role.truncate(truncate));
-      case Statement.CreateTable create ->
+      case Utility.Do block -> new Requires(role -> role.useLanguage(block.language()));
+      case Utility.LockTable lock -> new Requires(role -> role.lock(lock));
+      case Ddl.Truncate truncate -> new Requires(role -> role.truncate(truncate));
+      case Ddl.CreateTable create ->
           new Requires(role -> role.create(create.name(), create.temporary()));
-      case Statement.CreateTableAs create ->
+      case Ddl.CreateTableAs create ->
           new Requires(role -> role.create(create.name(), create.temporary()));
-      case Statement.CreateView create ->
+      case Ddl.CreateView create ->
           new Requires(role -> role.create(create.name(), create.temporary()));
-      case Statement.CreateSequence create ->
+      case Ddl.CreateSequence create ->
           new Requires(role -> role.create(create.name(), create.temporary()));
-      case Statement.CreateIndex create -> new Requires(role -> role.createIndex(create.table()));
-      case Statement.Reindex reindex -> new Requires(role -> role.reindex(reindex));
-      case Statement.CheckTable check ->
+      case Ddl.CreateIndex create -> new Requires(role -> role.createIndex(create.table()));
+      case Ddl.Reindex reindex -> new Requires(role -> role.reindex(reindex));
+      case Utility.CheckTable check ->
           new Requires(role -> check.tables().forEach(role::ownRelation));
-      case Statement.CreateSchema _ -> new Requires(Requirements::createInDatabase);
-      case Statement.CreateDatabase _ -> new Requires(Requirements::createDatabase);
-      case Statement.RefreshMaterializedView refresh ->
+      case Ddl.CreateSchema _ -> new Requires(Requirements::createInDatabase);
+      case Ddl.CreateDatabase _ -> new Requires(Requirements::createDatabase);
+      case Ddl.RefreshMaterializedView refresh ->
           new Requires(role -> role.ownRelation(refresh.name()));
-      case Statement.AlterSequence alter -> new Requires(role -> role.ownRelation(alter.name()));
-      case Statement.Alter alter -> new Requires(role -> role.alter(alter));
-      case Statement.Drop drop -> new Requires(role -> role.drop(drop));
-      case Statement.DefineType define -> new Requires(role -> role.defineType(define.change()));
-      case Statement.DefineTrigger define ->
-          new Requires(role -> role.defineTrigger(define.change()));
-      case Statement.DefinePolicy define ->
+      case Ddl.AlterSequence alter -> new Requires(role -> role.ownRelation(alter.name()));
+      case Ddl.Alter alter -> new Requires(role -> role.alter(alter));
+      case Ddl.Drop drop -> new Requires(role -> role.drop(drop));
+      case Ddl.DefineType define -> new Requires(role -> role.defineType(define.change()));
+      case Ddl.DefineTrigger define -> new Requires(role -> role.defineTrigger(define.change()));
+      case Ddl.DefinePolicy define ->
           new Requires(role -> role.ownRelation(define.change().table()));
-      case Statement.DefineRoutine _ -> Fixed.ITEM_BY_ITEM; // ddl.routine asks for each routine
-      case Statement.DefineExtension _ -> Fixed.ITEM_BY_ITEM; // it depends on what is installed
-      case Statement.DefinePublication define ->
+      case Ddl.DefineRoutine _ -> Fixed.ITEM_BY_ITEM; // ddl.routine asks for each routine
+      case Ddl.DefineExtension _ -> Fixed.ITEM_BY_ITEM; // it depends on what is installed
+      case Ddl.DefinePublication define ->
           new Requires(role -> role.publications().check(define.change()));
-      case Statement.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));
-      case Statement.Comment comment -> new Requires(role -> role.comment(comment));
-      case Statement.Grant grant -> new Requires(role -> role.grant(grant)); // and grantAuthority
-      case Statement.CreateRole create ->
+      case Ddl.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));
+      case Ddl.Comment comment -> new Requires(role -> role.comment(comment));
+      case Ddl.Grant grant -> new Requires(role -> role.grant(grant)); // and grantAuthority
+      case Ddl.CreateRole create ->
           new Requires(role -> role.roles().create(create.name(), create.options()));
-      case Statement.AlterRole alter -> new Requires(role -> role.roles().alter(alter));
-      case Statement.AlterSettings alter -> new Requires(role -> role.alterSettings(alter));
-      case Statement.GrantRole grant ->
-          new Requires(role -> role.roles().administer(grant.roles()));
-      case Statement.GrantByDefault grant ->
-          new Requires(role -> role.roles().memberOf(grant.roles()));
-      case Statement.Owned owned -> new Requires(role -> role.roles().owned(owned));
+      case Ddl.AlterRole alter -> new Requires(role -> role.roles().alter(alter));
+      case Ddl.AlterSettings alter -> new Requires(role -> role.alterSettings(alter));
+      case Ddl.GrantRole grant -> new Requires(role -> role.roles().administer(grant.roles()));
+      case Ddl.GrantByDefault grant -> new Requires(role -> role.roles().memberOf(grant.roles()));
+      case Ddl.Owned owned -> new Requires(role -> role.roles().owned(owned));
     };
   }
 
-  public static void checkLock(Rights rights, Statement.LockTable lock, TableDescriptor table) {
+  public static void checkLock(Rights rights, Utility.LockTable lock, TableDescriptor table) {
     List<String> anyOf =
         switch (lock.mode()) {
           case "access share" -> List.of("select");

@@ -12,11 +12,12 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.CollationDefinitions;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
-import io.massifdb.sqlfrontend.tree.Statement.TableConstraint;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
+import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
 import io.massifdb.sqlfrontend.tree.TypeChange;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,7 +59,7 @@ final class Requirements {
 
   // ---- rows
 
-  void lock(Statement.LockTable lock) {
+  void lock(Utility.LockTable lock) {
     for (SqlIdentifier name : lock.tables()) {
       if (context.findRelation(name).orElse(null) instanceof TableDescriptor table) {
         Authorizer.checkLock(rights, lock, table);
@@ -66,7 +67,7 @@ final class Requirements {
     }
   }
 
-  void truncate(Statement.Truncate truncate) {
+  void truncate(Ddl.Truncate truncate) {
     // Truncation checks the TRUNCATE privilege while it follows CASCADE.
     for (TableDescriptor table : Truncation.tables(truncate, context)) {
       if (truncate.restartIdentity()) {
@@ -173,7 +174,7 @@ final class Requirements {
     }
   }
 
-  void reindex(Statement.Reindex reindex) {
+  void reindex(Ddl.Reindex reindex) {
     SqlIdentifier name = reindex.name();
     if (name == null) {
       context.requireOwner("database", context.database().name(), context.database().owner());
@@ -189,7 +190,7 @@ final class Requirements {
 
   // ---- ALTER
 
-  void alter(Statement.Alter alter) {
+  void alter(Ddl.Alter alter) {
     SqlIdentifier name = alter.name();
     if (alter.actions().stream()
         .anyMatch(it -> it instanceof AlterAction.SplitAt || it instanceof AlterAction.Unsplit)) {
@@ -215,7 +216,7 @@ final class Requirements {
     check.run();
   }
 
-  void configureZone(Statement.ConfigureZone zone) {
+  void configureZone(Ddl.ConfigureZone zone) {
     switch (zone.target()) {
       case RANGE -> superuser("configure the default zone");
       case DATABASE -> ownDatabase(zone.name());
@@ -276,7 +277,7 @@ final class Requirements {
 
   // ---- DROP
 
-  void drop(Statement.Drop drop) {
+  void drop(Ddl.Drop drop) {
     for (SqlIdentifier name : drop.names()) {
       Runnable check =
           switch (drop.kind()) {
@@ -358,7 +359,7 @@ final class Requirements {
             context.requireOwner("collation", it.defined().name(), it.owner(context.catalog())));
   }
 
-  void comment(Statement.Comment comment) {
+  void comment(Ddl.Comment comment) {
     SqlIdentifier name = comment.name();
     switch (comment.objectKind()) {
       case "table", "view", "materialized view", "sequence" -> ownRelation(name);
@@ -383,7 +384,7 @@ final class Requirements {
   // ---- privileges and settings
 
   /** {@link GrantOptions} decides the rest. A temporary schema is nobody's to share. */
-  void grant(Statement.Grant grant) {
+  void grant(Ddl.Grant grant) {
     if (grant.objectKind().equals("schema")) {
       for (SqlIdentifier name : grant.objects()) {
         schema(name)
@@ -396,7 +397,7 @@ final class Requirements {
     }
   }
 
-  void alterSettings(Statement.AlterSettings alter) {
+  void alterSettings(Ddl.AlterSettings alter) {
     SqlIdentifier role = alter.role();
     if (role == null) {
       ownDatabase(Objects.requireNonNull(alter.database()));

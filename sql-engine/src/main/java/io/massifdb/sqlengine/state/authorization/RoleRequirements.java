@@ -6,8 +6,8 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.privilege.Ownership;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
-import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.RoleOptions;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -36,10 +36,10 @@ final class RoleRequirements {
     grantNoSuperuser(options);
   }
 
-  void rename(SqlIdentifier name, List<Statement.AlterAction> actions) {
+  void rename(SqlIdentifier name, List<Ddl.AlterAction> actions) {
     manage("rename role", name);
-    for (Statement.AlterAction action : actions) {
-      if (action instanceof Statement.AlterAction.RenameTo(SqlIdentifier newName)) {
+    for (Ddl.AlterAction action : actions) {
+      if (action instanceof Ddl.AlterAction.RenameTo(SqlIdentifier newName)) {
         takeName(newName);
       }
     }
@@ -67,7 +67,7 @@ final class RoleRequirements {
     }
   }
 
-  void alter(Statement.AlterRole alter) {
+  void alter(Ddl.AlterRole alter) {
     alterSettings(alter.name());
     if (alter.options().replication() != null) {
       throw refusal("must be superuser to alter replication roles or change replication attribute");
@@ -132,7 +132,7 @@ final class RoleRequirements {
     roles.forEach(role -> context.requireMember(context.roleName(role)));
   }
 
-  void owned(Statement.Owned owned) {
+  void owned(Ddl.Owned owned) {
     SqlIdentifier newOwner = owned.newOwner();
     owned.roles().forEach(role -> privilegesOf(role, newOwner == null ? "drop" : "reassign"));
     if (newOwner != null) {

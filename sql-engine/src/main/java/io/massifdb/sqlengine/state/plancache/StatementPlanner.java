@@ -36,7 +36,7 @@ import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.systemcatalog.SystemTables;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,7 +150,7 @@ public final class StatementPlanner {
         EvaluationOrder.of(
             plan,
             new RoutineEffects(context.catalog(), context.databaseId(), context.searchPath()),
-            parsed.statement() instanceof Statement.DeclareCursor);
+            parsed.statement() instanceof Utility.DeclareCursor);
     // Constant folding swallows errors, a cancel too: such a plan must not reach the cache.
     Work.checkpoint();
     List<Column> columns = columns(bound.statement(), plan, context.catalog());

@@ -11,7 +11,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.ignored.PostgresSetting;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import java.util.Map;
 public final class DefaultSettings {
   private DefaultSettings() {}
 
-  public static SchemaChange alter(Statement.AlterSettings statement, DdlContext context) {
+  public static SchemaChange alter(Ddl.AlterSettings statement, DdlContext context) {
     String name = statement.name();
     if (name == null) {
       return DdlStatements.alterSettings(statement, null, null, context);

@@ -18,7 +18,7 @@ import io.massifdb.sqlengine.state.statistics.TableSampler;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlengine.transaction.usage.NodeUsage;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -56,7 +56,7 @@ public final class AnalyzeCommand {
   /**
    * Skips, with a warning, the tables that belong neither to the user nor to the user's database.
    */
-  public void run(Statement.Analyze analyze, ResultSink results) {
+  public void run(Utility.Analyze analyze, ResultSink results) {
     List<TableDescriptor> tables = new ArrayList<>();
     Set<Long> named = new HashSet<>();
     for (SqlIdentifier name : analyze.tables()) {

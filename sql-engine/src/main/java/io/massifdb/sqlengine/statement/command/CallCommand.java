@@ -20,7 +20,7 @@ import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// CALL of a client. The arguments are computed first and the procedure runs outside any plan, so
 /// that it may end the transaction.
 public final class CallCommand {
-  /// Before the arguments in the row of [Statement.Call#argumentsQuery].
+  /// Before the arguments in the row of [Utility.Call#argumentsQuery].
   private static final int LEADING_COLUMNS = 2;
 
   private final ResultSink results;
@@ -50,7 +50,7 @@ public final class CallCommand {
   }
 
   /// The query that computes the arguments.
-  public static ParsedStatement query(Statement.Call call, ParsedStatement parsed) {
+  public static ParsedStatement query(Utility.Call call, ParsedStatement parsed) {
     return new ParsedStatement(
         call.argumentsQuery(),
         "arguments of " + parsed.sql(),
@@ -68,7 +68,7 @@ public final class CallCommand {
   }
 
   public void run(
-      Statement.Call call, ParsedStatement parsed, Arguments arguments, boolean describeRows) {
+      Utility.Call call, ParsedStatement parsed, Arguments arguments, boolean describeRows) {
     arguments.requireFor(parsed);
     transaction.ensure();
     PlannedStatement query = executor.plans().ofTree(query(call, parsed), arguments.types());

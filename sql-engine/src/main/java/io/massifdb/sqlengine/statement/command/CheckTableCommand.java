@@ -36,7 +36,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.systemcatalog.SystemTables;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
@@ -78,7 +78,7 @@ public final class CheckTableCommand {
       SessionTransaction transaction,
       Attempts attempts,
       PlanExecutor executor,
-      Statement.CheckTable statement) {
+      Utility.CheckTable statement) {
     this.session = session;
     this.transactions = transactions;
     this.planner = planner;

@@ -11,7 +11,7 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.tree.Statement.ClusterSettingStatement;
+import io.massifdb.sqlfrontend.tree.Utility.ClusterSettingStatement;
 import io.massifdb.systemcatalog.state.ClusterSettingRow;
 import java.util.ArrayList;
 import java.util.Comparator;

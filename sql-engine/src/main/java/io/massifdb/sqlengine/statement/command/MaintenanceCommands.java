@@ -5,14 +5,14 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.statement.ddl.DdlContexts;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets. */
 public final class MaintenanceCommands {
   private final Supplier<AnalyzeCommand> analyses;
-  private final Function<Statement.CheckTable, CheckTableCommand> checks;
+  private final Function<Utility.CheckTable, CheckTableCommand> checks;
   private final ResultSink results;
   private final TextRows rows;
   private final SessionTransaction transaction;
@@ -20,7 +20,7 @@ public final class MaintenanceCommands {
 
   public MaintenanceCommands(
       Supplier<AnalyzeCommand> analyses,
-      Function<Statement.CheckTable, CheckTableCommand> checks,
+      Function<Utility.CheckTable, CheckTableCommand> checks,
       ResultSink results,
       TextRows rows,
       SessionTransaction transaction,
@@ -33,13 +33,13 @@ public final class MaintenanceCommands {
     this.contexts = contexts;
   }
 
-  public void analyze(Statement.Analyze analyze) {
+  public void analyze(Utility.Analyze analyze) {
     transaction.ensure();
     analyses.get().run(analyze, results);
     results.commandComplete(analyze.vacuum() ? "VACUUM" : "ANALYZE");
   }
 
-  public void checkTable(Statement.CheckTable statement, boolean describeRows) {
+  public void checkTable(Utility.CheckTable statement, boolean describeRows) {
     transaction.ensure();
     CheckTableCommand command = checks.apply(statement);
     rows.describe(CheckTableCommand.columns(), describeRows);
@@ -48,7 +48,7 @@ public final class MaintenanceCommands {
     results.commandComplete("CHECK TABLE");
   }
 
-  public void upkeep(Statement.Upkeep upkeep) {
+  public void upkeep(Utility.Upkeep upkeep) {
     if (!upkeep.tables().isEmpty()) {
       UpkeepTargets.check(upkeep, contexts.current());
     }

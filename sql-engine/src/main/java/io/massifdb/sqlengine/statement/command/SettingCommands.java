@@ -9,7 +9,7 @@ import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ public final class SettingCommands {
     this.tokens = tokens;
   }
 
-  public void set(Statement.SetVariable set) {
+  public void set(Utility.SetVariable set) {
     transaction.ensure();
     List<String> values = set.values();
     switch (set.name().toLowerCase(Locale.ROOT)) {
@@ -47,7 +47,7 @@ public final class SettingCommands {
         if (values != null) {
           transaction
               .characteristics()
-              .setModes(new Statement.TransactionModes(values.getFirst(), null, null));
+              .setModes(new Utility.TransactionModes(values.getFirst(), null, null));
         }
       }
       case "transaction_read_only" -> {
@@ -55,7 +55,7 @@ public final class SettingCommands {
           boolean only =
               List.of("on", "true", "yes", "1")
                   .contains(values.getFirst().toLowerCase(Locale.ROOT));
-          transaction.characteristics().setModes(new Statement.TransactionModes(null, only, null));
+          transaction.characteristics().setModes(new Utility.TransactionModes(null, only, null));
         }
       }
       default -> {
@@ -71,7 +71,7 @@ public final class SettingCommands {
     results.commandComplete("SET");
   }
 
-  private void setUser(Statement.SetVariable set) {
+  private void setUser(Utility.SetVariable set) {
     List<String> values = set.values();
     String value = values == null ? null : values.getFirst();
     boolean byDefault = value == null || value.equals("default");

@@ -20,7 +20,7 @@ import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.result.Access;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 /** LOCK TABLE, which also locks the partitions of a table and the relations below a view. */
 public record TableLocks(
     SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
-  void take(Statement.LockTable lock) {
+  void take(Utility.LockTable lock) {
     LockOwner owner = transaction.locks().owner();
     int mark = owner.mark();
     while (true) {
@@ -47,7 +47,7 @@ public record TableLocks(
     }
   }
 
-  private List<LockRequest> requests(SqlIdentifier name, Statement.LockTable lock) {
+  private List<LockRequest> requests(SqlIdentifier name, Utility.LockTable lock) {
     LockMode mode = mode(lock.mode());
     // Authorizer saw the grants of the past, and a strong lock holds up the sessions of today.
     boolean checkAll = mode.isStrong() && transaction.readsPast();

@@ -12,7 +12,7 @@ import io.massifdb.sqlengine.statement.cursor.CursorCommands;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.SnapshotSharing;
 import io.massifdb.sqlfrontend.tree.AsOf;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ public final class TransactionCommands {
     this.snapshots = snapshots;
   }
 
-  public void begin(Statement.Begin statement, @Nullable AsOf asOf) {
+  public void begin(Utility.Begin statement, @Nullable AsOf asOf) {
     if (transaction.inBlock()) {
       results.notice("WARNING", "25001", "there is already a transaction in progress");
     } else {
@@ -78,7 +78,7 @@ public final class TransactionCommands {
     } else if (!transaction.inBlock()) {
       results.notice("WARNING", "25P01", "there is no transaction in progress");
     }
-    Statement.TransactionModes modes = transaction.characteristics().modes();
+    Utility.TransactionModes modes = transaction.characteristics().modes();
     if (commit && transaction.status() != SessionTransaction.Status.FAILED) {
       cursors.holdAll();
       portals.closeUnheld();
@@ -112,8 +112,8 @@ public final class TransactionCommands {
     results.commandComplete("ROLLBACK");
   }
 
-  public void setTransaction(Statement.SetTransaction set, @Nullable AsOf asOf) {
-    Statement.TransactionModes modes = set.modes();
+  public void setTransaction(Utility.SetTransaction set, @Nullable AsOf asOf) {
+    Utility.TransactionModes modes = set.modes();
     if (set.session()) {
       if (asOf != null) {
         throw new SqlException(
@@ -150,7 +150,7 @@ public final class TransactionCommands {
     results.commandComplete("SET CONSTRAINTS");
   }
 
-  public void lockTable(Statement.LockTable lock) {
+  public void lockTable(Utility.LockTable lock) {
     requireBlock("LOCK TABLE");
     tableLocks.take(lock);
     results.commandComplete("LOCK TABLE");

@@ -18,7 +18,7 @@ import io.massifdb.sqlengine.execution.TableLoad;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +47,7 @@ public final class CopyRunner {
   }
 
   /** Begins COPY FROM STDIN: from now on the client sends data. */
-  public CopyIn begin(Statement.Copy copy, boolean ofPortal) {
+  public CopyIn begin(Utility.Copy copy, boolean ofPortal) {
     transaction.ensure();
     if (transaction.isReadOnly()) {
       throw new SqlException(
@@ -104,11 +104,11 @@ public final class CopyRunner {
     return started;
   }
 
-  private TableDescriptor table(Statement.Copy copy) {
+  private TableDescriptor table(Utility.Copy copy) {
     return session.searchPath().table(Objects.requireNonNull(copy.table()));
   }
 
-  private static List<ColumnDescriptor> columns(Statement.Copy copy, TableDescriptor table) {
+  private static List<ColumnDescriptor> columns(Utility.Copy copy, TableDescriptor table) {
     if (copy.columns().isEmpty()) {
       return table.visibleColumns().stream().filter(column -> !column.isGenerated()).toList();
     }
@@ -139,7 +139,7 @@ public final class CopyRunner {
 
   // ---- out
 
-  public void out(Statement.Copy copy) {
+  public void out(Utility.Copy copy) {
     transaction.ensure();
     CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
     String sql = copy.querySql();

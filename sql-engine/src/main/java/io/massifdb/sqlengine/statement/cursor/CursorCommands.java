@@ -25,7 +25,7 @@ import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public final class CursorCommands {
     this.memory = new SessionMemory(memoryPool, () -> executor.memoryBudget().limitBytes());
   }
 
-  public void declare(Statement.DeclareCursor cursor, Arguments arguments) {
+  public void declare(Utility.DeclareCursor cursor, Arguments arguments) {
     if (!transaction.inBlock() && !cursor.hold()) {
       throw new SqlException(
           SqlState.NO_ACTIVE_SQL_TRANSACTION,
@@ -85,7 +85,7 @@ public final class CursorCommands {
     results.commandComplete("DECLARE CURSOR");
   }
 
-  public void fetch(Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
+  public void fetch(Utility.Fetch fetch, Arguments arguments, boolean describeRows) {
     Portal portal = portals.find(fetch.cursor());
     if (portal == null) {
       throw Portals.noCursor(fetch.cursor());
@@ -96,7 +96,7 @@ public final class CursorCommands {
 
   /** FETCH and MOVE: rows of a cursor, with their description and a tag of its own. */
   private void fetch(
-      Portal portal, Statement.Fetch fetch, Arguments arguments, boolean describeRows) {
+      Portal portal, Utility.Fetch fetch, Arguments arguments, boolean describeRows) {
     CursorRows rows = rows(portal);
     if (fetch.move()) {
       long moved = rows.fetch(fetch.direction(), fetch.count(), null);

@@ -11,6 +11,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.statement.ddl.job.DetachSteps;
 import io.massifdb.sqlengine.statement.ddl.job.IndexStates;
 import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 
 /// Decides whether a statement with CONCURRENTLY can leave the users of its tables alone.
@@ -22,12 +23,12 @@ final class ConcurrentChanges {
       Statement statement, CatalogSnapshot before, SchemaChange change, boolean fences) {
     if (!DdlModes.saysConcurrently(statement)
         || (fences
-            && (statement instanceof Statement.Reindex
+            && (statement instanceof Ddl.Reindex
                 || !ChangedTables.incompatible(before, change.catalog()).isEmpty()
                 || indexesExpressions(change)))) {
       return false;
     }
-    return statement instanceof Statement.Alter
+    return statement instanceof Ddl.Alter
         || (ColumnBackfill.tables(change).isEmpty()
             && !PartitionUpkeep.spansTree(before, change.catalog())
             && Each.all(
@@ -44,14 +45,14 @@ final class ConcurrentChanges {
   /// The change as it will be made. The client is told where CONCURRENTLY has no effect.
   static SchemaChange adapted(
       Statement statement, boolean concurrent, SchemaChange change, DdlContext context) {
-    if (concurrent && statement instanceof Statement.Alter alter) {
+    if (concurrent && statement instanceof Ddl.Alter alter) {
       return change.then(
           SchemaChange.of(
               PendingDetach.begun(
                   DetachSteps.partition(alter, context), context.catalog(), change.catalog())));
     }
     if (concurrent) {
-      return statement instanceof Statement.Reindex
+      return statement instanceof Ddl.Reindex
           ? IndexStates.rebuiltBeside(context.catalog(), change, context.newId())
           : change;
     }
@@ -59,7 +60,7 @@ final class ConcurrentChanges {
         ? change.with(
             new SchemaChange.Notice(
                 "00000",
-                DdlTags.of(statement, -1) + " CONCURRENTLY blocks other users of the table here",
+                statement.tag() + " CONCURRENTLY blocks other users of the table here",
                 "It runs concurrently only outside of a transaction block, in a finalized cluster,"
                     + " and not for expressions that the rows store."))
         : change;

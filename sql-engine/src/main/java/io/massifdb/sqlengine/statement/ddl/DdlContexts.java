@@ -11,6 +11,7 @@ import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 
 /** Tells DDL and commands who runs them, and under which catalog they resolve names. */
@@ -77,7 +78,7 @@ public final class DdlContexts {
           CatalogSnapshot today = session.user().rights().catalog();
           // These two name tables of the past, and check today's rights on each of them themselves.
           boolean namesTables =
-              statement instanceof Statement.LockTable || statement instanceof Statement.CheckTable;
+              statement instanceof Utility.LockTable || statement instanceof Utility.CheckTable;
           return of(namesTables ? transaction.catalog() : today);
         });
   }

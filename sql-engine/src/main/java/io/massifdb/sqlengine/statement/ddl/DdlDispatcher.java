@@ -28,6 +28,7 @@ import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.state.settings.DefaultSettings;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
@@ -57,53 +58,53 @@ public final class DdlDispatcher {
   SchemaChange change(Statement statement, Arguments arguments, DdlContext context) {
     UnaryOperator<String> verifier = this::verifier;
     return switch (statement) {
-      case Statement.CreateTable create -> DdlStatements.createTable(create, context);
-      case Statement.CreateTableAs create -> {
+      case Ddl.CreateTable create -> DdlStatements.createTable(create, context);
+      case Ddl.CreateTableAs create -> {
         PlannedStatement query = planned(create.query(), create.querySql(), arguments);
         executor.requireRights(query);
         yield DdlStatements.createTableAs(create, names(query), query.declaredTypes(), context);
       }
-      case Statement.RefreshMaterializedView refresh -> Views.refresh(refresh, context);
-      case Statement.DefineRoutine define ->
+      case Ddl.RefreshMaterializedView refresh -> Views.refresh(refresh, context);
+      case Ddl.DefineRoutine define ->
           Routines.define(
               define.change(),
               context,
               Authorizer.grantAuthority(context.rights()),
               executor.routines()::setting);
-      case Statement.DefineType define -> DdlStatements.defineType(define, context);
-      case Statement.DefinePolicy define -> Policies.define(define.change(), context);
-      case Statement.DefineExtension define ->
+      case Ddl.DefineType define -> DdlStatements.defineType(define, context);
+      case Ddl.DefinePolicy define -> Policies.define(define.change(), context);
+      case Ddl.DefineExtension define ->
           Extensions.define(define.change(), version::confirmActive, context);
-      case Statement.DefinePublication define -> Publications.define(define.change(), context);
-      case Statement.CreateIndex create -> DdlStatements.createIndex(create, context);
-      case Statement.DefineTrigger define -> Triggers.define(define.change(), context);
-      case Statement.Reindex reindex -> Reindexing.reindex(reindex, context);
-      case Statement.CreateView create -> {
+      case Ddl.DefinePublication define -> Publications.define(define.change(), context);
+      case Ddl.CreateIndex create -> DdlStatements.createIndex(create, context);
+      case Ddl.DefineTrigger define -> Triggers.define(define.change(), context);
+      case Ddl.Reindex reindex -> Reindexing.reindex(reindex, context);
+      case Ddl.CreateView create -> {
         PlannedStatement query = planned(create.query(), create.querySql(), arguments);
         yield Views.createView(create, names(query), DdlValues.storable(query.types()), context);
       }
-      case Statement.CreateSchema create -> Schemas.create(create, context);
-      case Statement.CreateDatabase create -> {
+      case Ddl.CreateSchema create -> Schemas.create(create, context);
+      case Ddl.CreateDatabase create -> {
         requireNoBlock("CREATE DATABASE");
         yield Databases.create(create, context);
       }
-      case Statement.CreateSequence create -> DdlStatements.createSequence(create, context);
-      case Statement.ConfigureZone zone -> {
+      case Ddl.CreateSequence create -> DdlStatements.createSequence(create, context);
+      case Ddl.ConfigureZone zone -> {
         version.require(FormatFeature.PLACEMENT, "CONFIGURE ZONE");
         yield ZoneChanges.configure(zone, context, ranges::localities);
       }
-      case Statement.Comment comment -> DdlStatements.comment(comment, context);
-      case Statement.AlterSequence alter -> DdlStatements.alterSequence(alter, context);
-      case Statement.CreateRole create -> DdlStatements.createRole(create, context, verifier);
-      case Statement.AlterRole alter -> DdlStatements.alterRole(alter, context, verifier);
-      case Statement.Drop drop -> DdlStatements.drop(drop, context);
-      case Statement.Grant grant ->
+      case Ddl.Comment comment -> DdlStatements.comment(comment, context);
+      case Ddl.AlterSequence alter -> DdlStatements.alterSequence(alter, context);
+      case Ddl.CreateRole create -> DdlStatements.createRole(create, context, verifier);
+      case Ddl.AlterRole alter -> DdlStatements.alterRole(alter, context, verifier);
+      case Ddl.Drop drop -> DdlStatements.drop(drop, context);
+      case Ddl.Grant grant ->
           DdlStatements.grant(grant, context, Authorizer.grantAuthority(context.rights()));
-      case Statement.GrantRole grant -> DdlStatements.grantRole(grant, context);
-      case Statement.GrantByDefault grant -> DdlStatements.grantByDefault(grant, context);
-      case Statement.AlterSettings alter -> DefaultSettings.alter(alter, context);
-      case Statement.Owned owned -> DdlStatements.owned(owned, context);
-      case Statement.Alter alter -> DdlStatements.alter(alter, context);
+      case Ddl.GrantRole grant -> DdlStatements.grantRole(grant, context);
+      case Ddl.GrantByDefault grant -> DdlStatements.grantByDefault(grant, context);
+      case Ddl.AlterSettings alter -> DefaultSettings.alter(alter, context);
+      case Ddl.Owned owned -> DdlStatements.owned(owned, context);
+      case Ddl.Alter alter -> DdlStatements.alter(alter, context);
       default -> throw new AssertionError("not DDL: " + statement);
     };
   }

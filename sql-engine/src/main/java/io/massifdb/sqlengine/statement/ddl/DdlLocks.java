@@ -25,6 +25,7 @@ import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
 import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.LinkedHashMap;
@@ -76,8 +77,8 @@ final class DdlLocks {
 
   /// DROP of a partition locks its parent first, as the parent's users do.
   private void addNamed(Relation relation) {
-    if (statement instanceof Statement.Drop drop
-        && drop.kind() == Statement.ObjectKind.TABLE
+    if (statement instanceof Ddl.Drop drop
+        && drop.kind() == Ddl.ObjectKind.TABLE
         && relation instanceof TableDescriptor table
         && table.partitioning().boundingId() != 0) {
       add(table.partitioning().boundingId(), mode);
@@ -112,9 +113,9 @@ final class DdlLocks {
   /// Two grants among four roles can close a circle.
   private boolean addsMembers() {
     return switch (statement) {
-      case Statement.GrantRole _ -> true;
-      case Statement.CreateRole it -> !it.options().memberOf().isEmpty();
-      case Statement.AlterRole it -> !it.options().members().isEmpty();
+      case Ddl.GrantRole _ -> true;
+      case Ddl.CreateRole it -> !it.options().memberOf().isEmpty();
+      case Ddl.AlterRole it -> !it.options().members().isEmpty();
 
       default -> false;
     };
@@ -168,7 +169,7 @@ final class DdlLocks {
   }
 
   private boolean detachesConcurrently() {
-    return concurrent && statement instanceof Statement.Alter;
+    return concurrent && statement instanceof Ddl.Alter;
   }
 
   /// The referenced tables by the oids of the keys, also of those that a partition inherits.
@@ -222,7 +223,7 @@ final class DdlLocks {
 
   /// These objects have no locks of their own, since their database's descriptor holds them.
   private boolean concernsOtherDdl(DatabaseDescriptor old, DatabaseDescriptor now) {
-    return !(statement instanceof Statement.DefineExtension(ExtensionChange.Create _))
+    return !(statement instanceof Ddl.DefineExtension(ExtensionChange.Create _))
         && !(old.casts().equals(now.casts())
             && old.publications().equals(now.publications())
             && old.installations().equals(now.installations()));

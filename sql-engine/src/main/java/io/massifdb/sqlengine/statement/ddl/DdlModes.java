@@ -4,8 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import io.massifdb.sqlfrontend.tree.TriggerChange;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.List;
@@ -19,10 +20,10 @@ final class DdlModes {
   /// Whether the statement asks to leave the table's users alone.
   static boolean saysConcurrently(Statement statement) {
     return switch (statement) {
-      case Statement.CreateIndex it -> it.concurrently();
-      case Statement.Reindex it -> it.concurrently();
-      case Statement.Drop it -> it.concurrently();
-      case Statement.Alter it ->
+      case Ddl.CreateIndex it -> it.concurrently();
+      case Ddl.Reindex it -> it.concurrently();
+      case Ddl.Drop it -> it.concurrently();
+      case Ddl.Alter it ->
           Each.all(
               it.actions(),
               action ->
@@ -37,16 +38,15 @@ final class DdlModes {
       return LockMode.SHARE_UPDATE_EXCLUSIVE;
     }
     return switch (statement) {
-      case Statement.Grant _, Statement.GrantByDefault _, Statement.ConfigureZone _ -> null;
-      case Statement.Comment _, Statement.DefinePublication _ -> LockMode.SHARE_UPDATE_EXCLUSIVE;
-      case Statement.DefineType _ when addsLabel(statement) -> null;
-      case Statement.CreateIndex _ -> LockMode.SHARE;
-      case Statement.AlterSequence _ -> LockMode.SHARE_ROW_EXCLUSIVE;
-      case Statement.DefineTrigger(TriggerChange.Create _) -> LockMode.SHARE_ROW_EXCLUSIVE;
-      case Statement.RefreshMaterializedView it when it.concurrently() -> LockMode.EXCLUSIVE;
-      case Statement.Alter it when it.kind() == Statement.ObjectKind.INDEX ->
-          LockMode.SHARE_UPDATE_EXCLUSIVE;
-      case Statement.Alter it ->
+      case Ddl.Grant _, Ddl.GrantByDefault _, Ddl.ConfigureZone _ -> null;
+      case Ddl.Comment _, Ddl.DefinePublication _ -> LockMode.SHARE_UPDATE_EXCLUSIVE;
+      case Ddl.DefineType _ when addsLabel(statement) -> null;
+      case Ddl.CreateIndex _ -> LockMode.SHARE;
+      case Ddl.AlterSequence _ -> LockMode.SHARE_ROW_EXCLUSIVE;
+      case Ddl.DefineTrigger(TriggerChange.Create _) -> LockMode.SHARE_ROW_EXCLUSIVE;
+      case Ddl.RefreshMaterializedView it when it.concurrently() -> LockMode.EXCLUSIVE;
+      case Ddl.Alter it when it.kind() == Ddl.ObjectKind.INDEX -> LockMode.SHARE_UPDATE_EXCLUSIVE;
+      case Ddl.Alter it ->
           it.actions().stream()
               .map(DdlModes::of)
               .reduce(LockMode.SHARE_UPDATE_EXCLUSIVE, LockMode::with);
@@ -60,45 +60,44 @@ final class DdlModes {
           LockMode.SHARE_UPDATE_EXCLUSIVE;
       case AlterAction.DetachPartition it when it.finalizes() -> LockMode.SHARE_UPDATE_EXCLUSIVE;
       case AlterAction.SetTriggerMode _,
-          AlterAction.AddConstraint(Statement.TableConstraint.Reference _, _) ->
+          AlterAction.AddConstraint(Ddl.TableConstraint.Reference _, _) ->
           LockMode.SHARE_ROW_EXCLUSIVE;
       default -> LockMode.ACCESS_EXCLUSIVE;
     };
   }
 
   static boolean addsLabel(Statement statement) {
-    return statement instanceof Statement.DefineType(TypeChange.AddLabel _);
+    return statement instanceof Ddl.DefineType(TypeChange.AddLabel _);
   }
 
   /// Whether the statement only validates constraints, which all writers keep already.
   static boolean onlyValidates(Statement statement) {
-    return statement instanceof Statement.Alter it
+    return statement instanceof Ddl.Alter it
         && Each.all(it.actions(), AlterAction.ValidateConstraint.class::isInstance);
   }
 
   /// The tables and indexes for which the statement waits even if it then fails or changes nothing.
   static List<SqlIdentifier> targets(Statement statement) {
     return switch (statement) {
-      case Statement.CreateIndex it -> List.of(it.table());
-      case Statement.Alter it when isRelation(it.kind()) -> List.of(it.name());
-      case Statement.Drop it when isRelation(it.kind()) -> it.names();
-      case Statement.AlterSequence it -> List.of(it.name());
-      case Statement.CreateView it when it.orReplace() && !it.temporary() -> List.of(it.name());
-      case Statement.CreateTable it when !it.ifNotExists() && it.partitions().of() != null ->
+      case Ddl.CreateIndex it -> List.of(it.table());
+      case Ddl.Alter it when isRelation(it.kind()) -> List.of(it.name());
+      case Ddl.Drop it when isRelation(it.kind()) -> it.names();
+      case Ddl.AlterSequence it -> List.of(it.name());
+      case Ddl.CreateView it when it.orReplace() && !it.temporary() -> List.of(it.name());
+      case Ddl.CreateTable it when !it.ifNotExists() && it.partitions().of() != null ->
           List.of(requireNonNull(it.partitions().of()).parent());
-      case Statement.Truncate it -> it.tables();
-      case Statement.Reindex it
-          when it.scope() == Statement.Reindex.Scope.TABLE
-              || it.scope() == Statement.Reindex.Scope.INDEX ->
+      case Ddl.Truncate it -> it.tables();
+      case Ddl.Reindex it
+          when it.scope() == Ddl.Reindex.Scope.TABLE || it.scope() == Ddl.Reindex.Scope.INDEX ->
           List.of(requireNonNull(it.name()));
-      case Statement.RefreshMaterializedView it -> List.of(it.name());
-      case Statement.DefineTrigger(TriggerChange.Create it) -> List.of(it.table());
-      case Statement.DefineTrigger(TriggerChange.Rename it) -> List.of(it.table());
+      case Ddl.RefreshMaterializedView it -> List.of(it.name());
+      case Ddl.DefineTrigger(TriggerChange.Create it) -> List.of(it.table());
+      case Ddl.DefineTrigger(TriggerChange.Rename it) -> List.of(it.table());
       default -> List.of();
     };
   }
 
-  private static boolean isRelation(Statement.ObjectKind kind) {
+  private static boolean isRelation(Ddl.ObjectKind kind) {
     return switch (kind) {
       case TABLE, VIEW, MATERIALIZED_VIEW, INDEX, SEQUENCE -> true;
       case SCHEMA, DATABASE, ROLE -> false;

@@ -34,6 +34,7 @@ import io.massifdb.sqlengine.statement.ddl.rows.RowRewrite;
 import io.massifdb.sqlengine.statement.ddl.rows.StoredCode;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Set;
@@ -113,7 +114,7 @@ public final class DdlRows {
 
   /** The tables whose rows the statement moves from a hidden number to their primary key. */
   List<TableDescriptor> moving(Statement statement, SchemaChange change, CatalogSnapshot before) {
-    if (!(statement instanceof Statement.Alter alter)) {
+    if (!(statement instanceof Ddl.Alter alter)) {
       return List.of();
     }
     List<TableDescriptor> candidates = StorageKeys.candidates(change, before);
@@ -121,7 +122,7 @@ public final class DdlRows {
         Each.filter(candidates, it -> journal.canRecordMove(it, change.catalog()));
     // ADD PRIMARY KEY can do with an index, but a conversion would do nothing.
     if (moving.size() < candidates.size()
-        && Each.any(alter.actions(), it -> it instanceof Statement.AlterAction.AlterPrimaryKey)) {
+        && Each.any(alter.actions(), it -> it instanceof Ddl.AlterAction.AlterPrimaryKey)) {
       version.require(FormatFeature.ORDERED_CHANGES, "ALTER PRIMARY KEY of a published table");
       throw new SqlException(
               SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -149,15 +150,13 @@ public final class DdlRows {
   /** Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran. */
   long fillFromQuery(Statement statement, Arguments arguments, CatalogSnapshot before) {
     return switch (statement) {
-      case Statement.CreateTableAs create when create.withData() ->
-          insertRows(create, arguments, before);
-      case Statement.RefreshMaterializedView refresh -> refresh(refresh, arguments, before);
+      case Ddl.CreateTableAs create when create.withData() -> insertRows(create, arguments, before);
+      case Ddl.RefreshMaterializedView refresh -> refresh(refresh, arguments, before);
       default -> -1;
     };
   }
 
-  private long insertRows(
-      Statement.CreateTableAs create, Arguments arguments, CatalogSnapshot before) {
+  private long insertRows(Ddl.CreateTableAs create, Arguments arguments, CatalogSnapshot before) {
     long rows = -1;
     for (TableDescriptor table : transaction.catalog().tablesChangedSince(before)) {
       if (before.table(table.id()).isEmpty()) {
@@ -191,7 +190,7 @@ public final class DdlRows {
   }
 
   private long refresh(
-      Statement.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
+      Ddl.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
     TableDescriptor view = Views.materializedView(statement, contexts.of(transaction.catalog()));
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
       ownStatements.runUnwatched(
@@ -327,7 +326,7 @@ public final class DdlRows {
   private RunAs rewriter(
       long tableId, boolean movesKeys, Statement statement, CatalogSnapshot before) {
     TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();
-    if (!(statement instanceof Statement.Alter)) {
+    if (!(statement instanceof Ddl.Alter)) {
       return ownerOf(tableId);
     }
     return StoredCode.runsInRewrite(

@@ -40,6 +40,7 @@ import io.massifdb.sqlengine.transaction.SchemaWork;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -122,19 +123,20 @@ public final class DdlRunner {
     if (transaction.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
-          "cannot execute "
-              + DdlTags.of(parsed.statement(), rowsWritten)
-              + " in a read-only transaction");
+          "cannot execute " + parsed.statement().tag() + " in a read-only transaction");
     }
     switch (parsed.statement()) {
-      case Statement.Truncate truncate -> truncateWithTriggers(truncate);
-      case Statement.Alter alter when isSplit(alter) -> split(alter);
+      case Ddl.Truncate truncate -> truncateWithTriggers(truncate);
+      case Ddl.Alter alter when isSplit(alter) -> split(alter);
       case Statement statement ->
           transaction
               .schema()
               .runDdl(() -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
     }
-    results.commandComplete(DdlTags.of(parsed.statement(), rowsWritten));
+    results.commandComplete(
+        parsed.statement() instanceof Ddl.CreateTableAs && rowsWritten >= 0
+            ? "SELECT " + rowsWritten
+            : parsed.statement().tag());
   }
 
   private void changeCatalog(
@@ -166,7 +168,7 @@ public final class DdlRunner {
     if (session.user().isRestricted()) {
       OwnerWork.requireNoTemporary(before, change.catalog());
     }
-    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
+    executor.triggers().requireIdle(statement.tag(), before, change.catalog());
 
     apply(
         statement,
@@ -187,7 +189,7 @@ public final class DdlRunner {
         PartitionUpkeep.settled(KeyChange.asIndexes(wanted, context), statement, context);
     change =
         IndexIds.madeUnique(before, withConsequences(statement, change, context), context.newId());
-    executor.triggers().requireIdle(DdlTags.of(statement, -1), before, change.catalog());
+    executor.triggers().requireIdle(statement.tag(), before, change.catalog());
     locks(statement, false, context).changing(change, catalogStore.needsFences()).reading().take();
     transaction.change(change.catalog(), List.of());
     rows.adapt(
@@ -237,10 +239,9 @@ public final class DdlRunner {
     ReplicationDdl.check(before, change.catalog(), planner, version);
     largeObjects.follow(statement, context, change.catalog());
     change = backups.followRoles(statement, context, change, transaction);
-    if (statement instanceof Statement.Drop drop && drop.kind() == Statement.ObjectKind.DATABASE) {
+    if (statement instanceof Ddl.Drop drop && drop.kind() == Ddl.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
-    } else if (statement instanceof Statement.Alter alter
-        && alter.kind() == Statement.ObjectKind.DATABASE) {
+    } else if (statement instanceof Ddl.Alter alter && alter.kind() == Ddl.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), false);
     }
     return change;
@@ -264,7 +265,7 @@ public final class DdlRunner {
     boolean concurrent =
         alone
             && ConcurrentChanges.isPossible(statement, before, computed, fences)
-            && (!(statement instanceof Statement.Alter)
+            && (!(statement instanceof Ddl.Alter)
                 || settings.isActive(FormatFeature.PENDING_DETACH));
     SchemaChange change = ConcurrentChanges.adapted(statement, concurrent, computed, context);
     List<TableDescriptor> moving = rows.moving(statement, change, before);
@@ -272,7 +273,7 @@ public final class DdlRunner {
         concurrent
             || (alone
                 && moving.isEmpty()
-                && !(statement instanceof Statement.Reindex)
+                && !(statement instanceof Ddl.Reindex)
                 && !PartitionUpkeep.spansTree(before, change.catalog()));
     boolean inJob = concurrent || (mayRunJobs && !ConcurrentChanges.indexesExpressions(change));
     for (TableDescriptor leaving : DetachSteps.finalizedBy(statement, context)) {
@@ -295,11 +296,11 @@ public final class DdlRunner {
           IndexStates.retiring(
               transaction.schema().committed(), before, after, concurrent, work, sql);
     }
-    if (concurrent && statement instanceof Statement.Alter detach) {
+    if (concurrent && statement instanceof Ddl.Alter detach) {
       work.add(new SchemaWork.FinalizeDetach(DetachSteps.partition(detach, context).id()));
     }
     transaction.change(after, work);
-    if (statement instanceof Statement.DefineRoutine(RoutineChange.Create _)) {
+    if (statement instanceof Ddl.DefineRoutine(RoutineChange.Create _)) {
       transaction.change(executor.routines().validated(before, after), List.of());
       locks(statement, false, context).reading().take();
     }
@@ -344,12 +345,12 @@ public final class DdlRunner {
    */
   private boolean isAlone(Statement statement) {
     return attempts.isAlone()
-        && !(statement instanceof Statement.Alter alter
+        && !(statement instanceof Ddl.Alter alter
             && (alter.actions().size() > 1
-                || alter.actions().getFirst() instanceof Statement.AlterAction.AddColumn));
+                || alter.actions().getFirst() instanceof Ddl.AlterAction.AddColumn));
   }
 
-  private void truncateWithTriggers(Statement.Truncate statement) {
+  private void truncateWithTriggers(Ddl.Truncate statement) {
     List<TableDescriptor> tables = new ArrayList<>();
     transaction
         .schema()
@@ -368,7 +369,7 @@ public final class DdlRunner {
     executor.triggers().fireForTruncate(tables, Trigger.Time.AFTER);
   }
 
-  private void truncate(Statement.Truncate statement) {
+  private void truncate(Ddl.Truncate statement) {
     CatalogSnapshot before = transaction.catalog();
     DdlContext context = contexts.of(before);
     Authorizer.check(statement, () -> context);
@@ -388,17 +389,16 @@ public final class DdlRunner {
     journal.truncated(emptied);
   }
 
-  private static boolean isSplit(Statement.Alter alter) {
+  private static boolean isSplit(Ddl.Alter alter) {
     return alter.actions().stream()
-        .anyMatch(it ->
-            it instanceof Statement.AlterAction.SplitAt
-                || it instanceof Statement.AlterAction.Unsplit);
+        .anyMatch(
+            it -> it instanceof Ddl.AlterAction.SplitAt || it instanceof Ddl.AlterAction.Unsplit);
   }
 
-  private void split(Statement.Alter alter) {
+  private void split(Ddl.Alter alter) {
     SplitPoints points = new SplitPoints(session.searchPath(), executor);
     contexts.authorize(alter);
-    if (alter.actions().getFirst() instanceof Statement.AlterAction.Unsplit(var which)) {
+    if (alter.actions().getFirst() instanceof Ddl.AlterAction.Unsplit(var which)) {
       if (which.isEmpty()) {
         ranges.unsplitAll(points.all(alter));
       }

@@ -14,6 +14,7 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.largeobject.StoredLargeObjects;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.txnlayer.Transaction;
 import java.util.List;
@@ -28,7 +29,7 @@ public record LargeObjectOwners(
     History history, ClusterSettings settings, SessionTransaction transaction) {
   /// @param context before the statement
   public void follow(Statement statement, DdlContext context, CatalogSnapshot after) {
-    if (statement instanceof Statement.Owned owned) {
+    if (statement instanceof Ddl.Owned owned) {
       dropOrReassign(owned, context);
       return;
     }
@@ -44,7 +45,7 @@ public record LargeObjectOwners(
     }
   }
 
-  private void dropOrReassign(Statement.Owned statement, DdlContext context) {
+  private void dropOrReassign(Ddl.Owned statement, DdlContext context) {
     List<String> owners = Each.map(statement.roles(), context::roleName);
     SqlIdentifier heir = statement.newOwner();
     StoredLargeObjects objects = new StoredLargeObjects(transaction.open(), context.databaseId());

@@ -12,8 +12,8 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.transaction.context.SearchPath;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +31,12 @@ final class SplitPoints {
     this.executor = executor;
   }
 
-  List<Key> of(Statement.Alter alter) {
+  List<Key> of(Ddl.Alter alter) {
     TableDescriptor table = searchPath.table(alter.name());
     IndexLayout primary = TableLayout.of(table, "").primary();
     List<Key> keys = new ArrayList<>();
     Class<?> kind = alter.actions().getFirst().getClass();
-    for (Statement.AlterAction action : alter.actions()) {
+    for (Ddl.AlterAction action : alter.actions()) {
       if (action.getClass() != kind) {
         throw new SqlException(
             SqlState.FEATURE_NOT_SUPPORTED, "SPLIT AT cannot be combined with other actions");
@@ -49,15 +49,15 @@ final class SplitPoints {
   }
 
   /** Where all keys of the table lie. */
-  KeySpan all(Statement.Alter alter) {
+  KeySpan all(Ddl.Alter alter) {
     return KeySpan.prefix(new Key(KeyCodec.tablePrefix(searchPath.table(alter.name()).id())));
   }
 
-  private static List<List<Expr>> points(Statement.AlterAction action) {
-    if (action instanceof Statement.AlterAction.SplitAt(var points)) {
+  private static List<List<Expr>> points(Ddl.AlterAction action) {
+    if (action instanceof Ddl.AlterAction.SplitAt(var points)) {
       return points;
     }
-    if (action instanceof Statement.AlterAction.Unsplit(var points)) {
+    if (action instanceof Ddl.AlterAction.Unsplit(var points)) {
       return points;
     }
     throw new SqlException(

@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.statement.explain;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
 
@@ -24,8 +23,7 @@ public final class ExplainText {
 
   private static boolean isStatement(String text) {
     try {
-      Statement statement = SqlParser.parseOne(text).statement();
-      return !(statement instanceof Statement.Analyze) && StatementKinds.isPlanned(statement);
+      return SqlParser.parseOne(text).statement() instanceof Statement.Planned;
     } catch (SqlException _) {
       return false;
     }

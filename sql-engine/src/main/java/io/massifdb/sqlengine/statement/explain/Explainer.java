@@ -12,11 +12,11 @@ import io.massifdb.planner.peek.Peeking;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.TriggerTimes;
 import io.massifdb.sqlengine.execution.portal.Arguments;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -27,7 +27,7 @@ public final class Explainer {
   private final StatementPlanner planner;
   private final Clock clock;
   private final PlanExecutor executor;
-  private final Statement.Explain explain;
+  private final Utility.Explain explain;
   private final boolean json;
   private final boolean costs;
   private final boolean summary;
@@ -36,12 +36,12 @@ public final class Explainer {
    * @throws SqlException for options and statements that cannot be
    */
   public Explainer(
-      StatementPlanner planner, Clock clock, PlanExecutor executor, Statement.Explain explain) {
+      StatementPlanner planner, Clock clock, PlanExecutor executor, Utility.Explain explain) {
     this.planner = planner;
     this.clock = clock;
     this.executor = executor;
     this.explain = explain;
-    if (!StatementKinds.isPlanned(explain.statement())) {
+    if (!(explain.statement() instanceof Statement.Planned)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "only queries and changes of rows can be explained");
     }
@@ -80,12 +80,12 @@ public final class Explainer {
     };
   }
 
-  private static boolean isJson(Statement.Explain explain) {
+  private static boolean isJson(Utility.Explain explain) {
     return "json".equalsIgnoreCase(explain.options().getOrDefault("format", "text"));
   }
 
   /** The one column of the answer. */
-  public static Column column(Statement.Explain explain) {
+  public static Column column(Utility.Explain explain) {
     return new Column("QUERY PLAN", 0, 0, isJson(explain) ? SqlType.JSON : SqlType.TEXT, (short) 0);
   }
 

@@ -6,6 +6,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -14,13 +15,13 @@ import java.util.function.UnaryOperator;
 /// module `backup` implements it once for each node.
 public interface BackupStatements {
   /// Returns the columns of the statement's result.
-  List<Column> columns(Statement.JobStatement statement);
+  List<Column> columns(JobStatement statement);
 
   /// Runs an authorized statement.
   ///
   /// @param await waits until a job has succeeded, and else throws the job's error
   void run(
-      Statement.JobStatement statement,
+      JobStatement statement,
       SessionContext session,
       JobArguments arguments,
       JobRows rows,

@@ -17,8 +17,8 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 
 /** Runs the statements that start, inspect and control jobs, once they are authorized. */
@@ -53,10 +53,7 @@ public final class JobCommands {
   }
 
   public void run(
-      Statement.JobStatement statement,
-      ParsedStatement parsed,
-      Arguments bound,
-      boolean describeRows) {
+      JobStatement statement, ParsedStatement parsed, Arguments bound, boolean describeRows) {
     bound.requireFor(parsed);
     version.require(FormatFeature.BACKUPS, statement.command());
     transaction.ensure();
@@ -71,7 +68,7 @@ public final class JobCommands {
     JobRows rows =
         new JobRows(results, backups.columns(statement), bound.formats(), evaluation, describeRows);
     try {
-      if (statement instanceof Statement.ControlJob control) {
+      if (statement instanceof JobStatement.ControlJob control) {
         control(control, arguments);
       } else {
         backups.run(statement, session, arguments, rows, this::await);
@@ -93,7 +90,7 @@ public final class JobCommands {
     return ended;
   }
 
-  private void control(Statement.ControlJob control, JobArguments arguments) {
+  private void control(JobStatement.ControlJob control, JobArguments arguments) {
     long id =
         (Long)
             TextParser.parse(arguments.text(control.job()), SqlType.INT8, EvaluationContext.NONE);

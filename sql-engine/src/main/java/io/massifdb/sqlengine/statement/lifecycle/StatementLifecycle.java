@@ -18,6 +18,7 @@ import io.massifdb.sqlengine.transaction.TransactionTokens;
 import io.massifdb.sqlengine.transaction.sequence.SessionSequences;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ public final class StatementLifecycle {
       return;
     }
     switch (statement) {
-      case Statement.Rollback _, Statement.Commit _, Statement.RollbackTo _ -> {}
+      case Utility.Rollback _, Utility.Commit _, Utility.RollbackTo _ -> {}
       default ->
           throw new SqlException(
               SqlState.IN_FAILED_SQL_TRANSACTION,

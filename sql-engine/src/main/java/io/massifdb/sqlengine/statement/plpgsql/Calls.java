@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.plpgsql.Place;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** CALL or DO as a command, whose routine may end the transaction if the running one may. */
 record Calls(Frame frame, Sql sql) {
-  /** Before the arguments in the row of {@link Statement.Call#argumentsQuery}. */
+  /** Before the arguments in the row of {@link Utility.Call#argumentsQuery}. */
   private static final int LEADING_COLUMNS = 2;
 
   void run() {
@@ -33,14 +34,14 @@ record Calls(Frame frame, Sql sql) {
 
   private @Nullable Datum call() {
     Statement statement = frame.body.prepared(sql).statement.parsed().statement();
-    if (statement instanceof Statement.Call call) {
+    if (statement instanceof Utility.Call call) {
       return procedure(call);
     }
-    Body body = frame.language.parse((Statement.Do) statement);
+    Body body = frame.language.parse((Utility.Do) statement);
     return frame.runtime.nested().<@Nullable Datum>directly(() -> frame.language.run(body));
   }
 
-  private Datum procedure(Statement.Call call) {
+  private Datum procedure(Utility.Call call) {
     NestedStatements nested = frame.runtime.nested();
     NestedStatement query = frame.body.derived(sql, it -> CallCommand.query(call, it)).statement;
     FirstRow first = new FirstRow(1);

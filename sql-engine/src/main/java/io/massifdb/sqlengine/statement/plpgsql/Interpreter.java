@@ -5,13 +5,13 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.execution.nested.RowSink;
 import io.massifdb.sqlengine.state.StatementErrors;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.plpgsql.Command;
 import io.massifdb.sqlfrontend.plpgsql.Place;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
+import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +129,7 @@ final class Interpreter {
 
   private void returnQuery(Command.Query query, Results set) {
     Statements.Ready ready = statements.single(query);
-    boolean planned = StatementKinds.isPlanned(ready.statement().parsed().statement());
+    boolean planned = ready.statement().parsed().statement() instanceof Statement.Planned;
     if (planned) {
       set.requireColumns(
           frame.runtime.nested().plan(ready.statement(), ready.bindings()).columns());

@@ -16,7 +16,7 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.plpgsql.PlParser;
 import io.massifdb.sqlfrontend.plpgsql.Program;
-import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -60,7 +60,7 @@ public final class PlPgSql implements Language {
   }
 
   /** The statement DO. */
-  public void run(Statement.Do block) {
+  public void run(Utility.Do block) {
     Body body = parse(block);
     Supplier<@Nullable Datum> call =
         () -> runtime.nested().<@Nullable Datum>nonAtomic(() -> run(body));
@@ -79,7 +79,7 @@ public final class PlPgSql implements Language {
         block, NestedStatements.Mode.NON_ATOMIC, frame -> new Interpreter(frame, null).run());
   }
 
-  Body parse(Statement.Do block) {
+  Body parse(Utility.Do block) {
     String language = block.language();
     if (!language.equals("plpgsql")) {
       boolean known = Set.of("sql", "c", "internal").contains(language);

@@ -11,11 +11,11 @@ import io.massifdb.sqlengine.execution.nested.NestedStatement;
 import io.massifdb.sqlengine.execution.nested.NestedStatements;
 import io.massifdb.sqlengine.execution.nested.Outcome;
 import io.massifdb.sqlengine.execution.nested.RowSink;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.plpgsql.Command;
 import io.massifdb.sqlfrontend.plpgsql.Sql;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,12 +63,12 @@ final class Statements {
     }
     Ready ready = all.getFirst();
     Statement statement = ready.statement().parsed().statement();
-    if (StatementKinds.isPlanned(statement)
+    if (statement instanceof Statement.Planned
         ? !nested.plan(ready.statement(), ready.bindings()).givesRows()
-        : !(statement instanceof Statement.Explain
-            || statement instanceof Statement.Show
-            || statement instanceof Statement.Fetch
-            || statement instanceof Statement.Execute)) {
+        : !(statement instanceof Utility.Explain
+            || statement instanceof Utility.Show
+            || statement instanceof Utility.Fetch
+            || statement instanceof Utility.Execute)) {
       throw new SqlException(
           SqlState.INVALID_CURSOR_DEFINITION,
           "cannot open a statement that returns no rows as cursor");
@@ -104,7 +104,7 @@ final class Statements {
           new FirstRow(command.query().dynamic() ? Long.MAX_VALUE : single || counts ? 2 : 1);
       Outcome outcome = run(all.get(i), into ? first : RowSink.NONE);
       frame.rowCount = outcome.rows();
-      if (!command.query().dynamic() && StatementKinds.isPlanned(statement)) {
+      if (!command.query().dynamic() && statement instanceof Statement.Planned) {
         frame.setFound(outcome.rows() > 0);
       }
       if (into) {

@@ -8,7 +8,6 @@ import io.massifdb.sqlengine.execution.plan.SessionPlans;
 import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.execution.portal.ResultEncoder;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.statement.command.CallCommand;
 import io.massifdb.sqlengine.statement.command.CheckTableCommand;
 import io.massifdb.sqlengine.statement.command.ClusterSettingCommands;
@@ -16,8 +15,10 @@ import io.massifdb.sqlengine.statement.command.SettingCommands;
 import io.massifdb.sqlengine.statement.explain.Explainer;
 import io.massifdb.sqlengine.statement.job.BackupStatements;
 import io.massifdb.sqlengine.statement.job.ShowJobsCommand;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,12 +66,12 @@ public final class StatementDescriber {
     if (parsed == null) {
       return List.of();
     }
-    if (parsed.statement() instanceof Statement.Call call) {
+    if (parsed.statement() instanceof Utility.Call call) {
       ParsedStatement query = CallCommand.query(call, parsed);
       opener.begin(query);
       return CallCommand.columns(plans.ofTree(query, new ArrayList<>(statement.parameterTypes())));
     }
-    if (!StatementKinds.isPlanned(parsed.statement())) {
+    if (!(parsed.statement() instanceof Statement.Planned)) {
       return columnsOfCommand(parsed.statement());
     }
     opener.begin(parsed);
@@ -80,17 +81,17 @@ public final class StatementDescriber {
   /** Result columns of a command for Describe; empty when it gives no rows. */
   private List<Column> columnsOfCommand(Statement statement) {
     return switch (statement) {
-      case Statement.Show(String name) when name.equals("jobs") -> ShowJobsCommand.columns();
-      case Statement.Show(String name) -> SettingCommands.columns(name);
-      case Statement.JobStatement job -> backups.columns(job);
-      case Statement.ClusterSettingStatement.Show show -> ClusterSettingCommands.columns(show);
-      case Statement.CheckTable _ -> CheckTableCommand.columns();
-      case Statement.Explain explain -> List.of(Explainer.column(explain));
-      case Statement.Execute execute -> {
+      case Utility.Show(String name) when name.equals("jobs") -> ShowJobsCommand.columns();
+      case Utility.Show(String name) -> SettingCommands.columns(name);
+      case JobStatement job -> backups.columns(job);
+      case Utility.ClusterSettingStatement.Show show -> ClusterSettingCommands.columns(show);
+      case Utility.CheckTable _ -> CheckTableCommand.columns();
+      case Utility.Explain explain -> List.of(Explainer.column(explain));
+      case Utility.Execute execute -> {
         PreparedStatement prepared = statements.get(execute.name());
         yield prepared == null ? List.of() : columns(prepared);
       }
-      case Statement.Fetch fetch -> {
+      case Utility.Fetch fetch -> {
         Portal portal = portals.find(fetch.cursor());
         yield portal == null || fetch.move()
             ? List.of()

@@ -9,15 +9,17 @@ import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.sqlengine.execution.TransactionOpener;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.plan.SessionPlans;
-import io.massifdb.sqlengine.state.StatementKinds;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.statement.command.CallCommand;
 import io.massifdb.sqlengine.statement.explain.ExplainText;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +66,7 @@ public final class StatementPreparer {
     List<ParsedStatement> parsed = SqlParser.parse(message.sql());
     return parsed.size() == 1
             && parsed.getFirst().asOf() == null
-            && StatementKinds.isPlanned(parsed.getFirst().statement())
+            && parsed.getFirst().statement() instanceof Statement.Planned
         ? prepare(parsed.getFirst(), types(message.parameterOids()))
         : null;
   }
@@ -84,7 +86,7 @@ public final class StatementPreparer {
   }
 
   public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    if (parsed.statement() instanceof Statement.Call call) {
+    if (parsed.statement() instanceof Utility.Call call) {
       ParsedStatement query = CallCommand.query(call, parsed);
       List<SqlType> types =
           opener
@@ -95,7 +97,7 @@ public final class StatementPreparer {
               .parameterTypes();
       return new PreparedStatement(parsed.sql(), parsed, given, types);
     }
-    if (!StatementKinds.isPlanned(parsed.statement())) {
+    if (!(parsed.statement() instanceof Statement.Planned)) {
       return new PreparedStatement(parsed.sql(), parsed, given, parametersOfCommand(parsed, given));
     }
     PlannedStatement plan =
@@ -108,15 +110,15 @@ public final class StatementPreparer {
   }
 
   private List<SqlType> parametersOfCommand(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    if (parsed.statement() instanceof Statement.JobStatement) {
+    if (parsed.statement() instanceof JobStatement) {
       return JobArguments.parameterTypes(parsed, given);
     }
     String query =
         switch (parsed.statement()) {
-          case Statement.Explain explain when StatementKinds.isPlanned(explain.statement()) ->
+          case Utility.Explain explain when explain.statement() instanceof Statement.Planned ->
               ExplainText.withoutExplain(parsed.sql());
-          case Statement.DeclareCursor cursor -> cursor.querySql();
-          case Statement.CreateTableAs create when !create.materializedView() -> create.querySql();
+          case Utility.DeclareCursor cursor -> cursor.querySql();
+          case Ddl.CreateTableAs create when !create.materializedView() -> create.querySql();
           default -> null;
         };
     return query == null || parsed.parameterCount() == 0

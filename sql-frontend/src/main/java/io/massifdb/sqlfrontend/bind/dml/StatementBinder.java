@@ -13,6 +13,7 @@ import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Trees;
+import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class StatementBinder implements Ctes.Steps {
   }
 
   public static BoundStatement bind(Statement statement, Scope scope) {
-    if (statement instanceof Statement.DeclareCursor cursor) {
+    if (statement instanceof Utility.DeclareCursor cursor) {
       return new BoundStatement.Select(QueryBinder.ofCursor(cursor.query().node(), scope));
     }
     boolean plain =

@@ -31,6 +31,7 @@ import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -257,7 +258,7 @@ final class RoutineCalls {
         : binding.call(result, true, new ResolvedOperator(function), operands);
   }
 
-  /// See [Statement.Call#argumentsQuery].
+  /// See [Utility.Call#argumentsQuery].
   private RexNode packed(RoutineDescriptor routine, List<Value> inputs, SqlType result) {
     List<Value> values = new ArrayList<>(inputs);
     values.addFirst(Value.of(binding.nullOf(result)));

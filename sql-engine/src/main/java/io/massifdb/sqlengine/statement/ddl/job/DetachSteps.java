@@ -8,8 +8,9 @@ import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement;
-import io.massifdb.sqlfrontend.tree.Statement.AlterAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,13 +19,13 @@ import java.util.stream.Stream;
 public final class DetachSteps {
   private DetachSteps() {}
 
-  public static TableDescriptor partition(Statement.Alter detach, DdlContext context) {
+  public static TableDescriptor partition(Ddl.Alter detach, DdlContext context) {
     return context.table(((AlterAction.DetachPartition) detach.actions().getFirst()).name());
   }
 
   public static List<TableDescriptor> finalizedBy(Statement statement, DdlContext context) {
     List<TableDescriptor> tables = new ArrayList<>();
-    if (statement instanceof Statement.Alter alter) {
+    if (statement instanceof Ddl.Alter alter) {
       for (AlterAction action : alter.actions()) {
         if (action instanceof AlterAction.DetachPartition detach && detach.finalizes()) {
           tables.add(context.table(detach.name()));
