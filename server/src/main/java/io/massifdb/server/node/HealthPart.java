@@ -1,0 +1,103 @@
+package io.massifdb.server.node;
+
+import io.massifdb.cluster.health.HealthMonitor;
+import io.massifdb.cluster.health.SqlProbe;
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.placement.Conformance;
+import io.massifdb.cluster.repair.RepairParts;
+import io.massifdb.cluster.repair.Repairs;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.placement.Placement;
+import io.massifdb.rangestore.Store;
+import io.massifdb.server.metrics.AdmissionMetrics;
+import io.massifdb.server.metrics.EngineMetrics;
+import io.massifdb.server.metrics.HealthMetrics;
+import io.massifdb.server.metrics.JobMetrics;
+import io.massifdb.server.metrics.RaftMetrics;
+import io.massifdb.server.metrics.ReplicaMetrics;
+import io.massifdb.server.placement.CatalogPlacements;
+import io.massifdb.server.placement.PlacementMetrics;
+import io.massifdb.txnlayer.oracle.DrawnTimestamps;
+
+/// The part of a [Node] that watches the others: its health, its repairs and its metrics.
+final class HealthPart {
+  final HealthMonitor monitor;
+  final ClusterMetrics clusterMetrics;
+  final Repairs repairs;
+  private final NodeSeams seams;
+
+  HealthPart(StoragePart storage, ClusterPart cluster, SqlPart sql, Metrics metrics) {
+    this.seams = storage.seams;
+    NodeId self = storage.identity.self();
+    Store store = storage.store;
+    CatalogPlacements placements = storage.placements;
+    this.monitor =
+        new HealthMonitor(
+            seams.clock(),
+            self,
+            storage.peers,
+            store,
+            new SqlProbe(storage.sender, storage.oracle),
+            storage.addresses,
+            storage.registry::standings,
+            storage.admission::load,
+            Placement.DEFAULT.replicas(),
+            placements::currentOrDefault);
+    this.clusterMetrics = new ClusterMetrics(cluster.backends.questions(), metrics);
+    this.repairs =
+        new Repairs(
+            new RepairParts(
+                seams.clock(),
+                seams.random(),
+                seams.scheduler(),
+                seams.transport(),
+                seams.disk(),
+                store,
+                storage.sender,
+                storage.clusterSettings,
+                storage.addresses,
+                storage.condition,
+                storage.status::gather,
+                monitor,
+                () ->
+                    IdleHolds.revoke(
+                        storage.holds, storage.status::gather, storage.dropped.hurry())));
+    metrics.source(repairs);
+    metrics.source(storage.diskWatch);
+    metrics.source(sql.slotUpkeep);
+    metrics.source(new JobMetrics(sql.services.jobs().counts()));
+    metrics.source(new AdmissionMetrics(storage.admission));
+    metrics.source(new HealthMetrics(self, monitor, store, placements));
+    metrics.source(
+        new PlacementMetrics(
+            store,
+            () ->
+                new Conformance(
+                    placements.currentOrDefault(),
+                    storage.addresses.all(),
+                    storage.registry.standings())));
+    metrics.source(new ReplicaMetrics(store));
+    metrics.source(new RaftMetrics(store, metrics));
+    metrics.source(new EngineMetrics(seams.engine()));
+    metrics.counter(
+        "massif_range_requests_total",
+        "Batches sent to ranges, here or elsewhere",
+        storage.nodes::requests);
+    metrics.counter(
+        "massif_oracle_draws_total",
+        "Timestamps asked of this node's oracle",
+        () -> {
+          DrawnTimestamps drawn = storage.oracleServer.drawn();
+          return drawn.here() + drawn.elsewhere().values().stream().mapToLong(it -> it).sum();
+        });
+  }
+
+  void start() {
+    monitor.start(seams.scheduler());
+  }
+
+  void close() {
+    monitor.close();
+    repairs.close();
+  }
+}

@@ -1,0 +1,246 @@
+package io.massifdb.server.node;
+
+import io.massifdb.backup.BackupCommands;
+import io.massifdb.backup.export.BackupServices;
+import io.massifdb.backup.export.Backups;
+import io.massifdb.backup.restore.RestoreRunner;
+import io.massifdb.backup.restore.RestoreServices;
+import io.massifdb.backup.schedule.Schedules;
+import io.massifdb.changefeed.NodeStreams;
+import io.massifdb.changefeed.decode.StreamServices;
+import io.massifdb.changefeed.feed.FeedServices;
+import io.massifdb.changefeed.slot.SlotUpkeep;
+import io.massifdb.changefeed.slot.Slots;
+import io.massifdb.cluster.job.JobKind;
+import io.massifdb.cluster.job.Jobs;
+import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.flow.Flows;
+import io.massifdb.execution.flow.worker.FragmentFlow;
+import io.massifdb.execution.memory.MemoryPool;
+import io.massifdb.execution.spill.SpillSpace;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.rangestore.mvcc.SpanCuts;
+import io.massifdb.sqlengine.session.services.SqlServices;
+import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.sqlengine.state.notification.NotificationHub;
+import io.massifdb.sqlengine.state.plancache.PlanCache;
+import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.sqlengine.state.sequence.RowIds;
+import io.massifdb.sqlengine.state.sequence.SequenceStore;
+import io.massifdb.sqlengine.state.statistics.StatisticsStore;
+import io.massifdb.sqlengine.state.statistics.TableSampler;
+import io.massifdb.sqlengine.statement.ddl.job.IndexJobs;
+import io.massifdb.sqlengine.statement.telemetry.Telemetry;
+import io.massifdb.sqlengine.transaction.usage.NodeUsage;
+import io.massifdb.sqlengine.transaction.usage.StatisticsCollection;
+import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.txnlayer.coordinator.GatewayTransactions;
+import java.io.IOException;
+
+/// The part of a [Node] that runs SQL: the services of sessions, change streams, backups, and the
+/// jobs in the background.
+final class SqlPart {
+  final StreamServices streams;
+  final BackupServices backups;
+  final SqlServices services;
+  final SlotUpkeep slotUpkeep;
+  private final StoragePart storage;
+  private final NodeSeams seams;
+  private final StatisticsCollection statistics;
+  private final IndexJobs indexJobs;
+  private final Schedules schedules;
+
+  /// @param node is still under construction; system tables ask it later
+  SqlPart(
+      Node node, StoragePart storage, ClusterPart cluster, NodeSettings settings, Metrics metrics)
+      throws IOException {
+    this.storage = storage;
+    this.seams = storage.seams;
+    Clock clock = seams.clock();
+    Scheduler scheduler = seams.scheduler();
+    NodeId self = storage.identity.self();
+    GatewayTransactions transactions = storage.transactions;
+    CatalogStore catalog = storage.catalog;
+    MemoryPool memory = new MemoryPool(settings.queryMemoryBytes());
+    SpillSpace spill = SpillSpace.open(seams.disk(), SpillSpace.DEFAULT_LIMIT_BYTES);
+    StatisticsStore tableStatistics = new StatisticsStore(catalog.entries());
+    History history = new History(self, transactions, catalog, storage.holds, storage.changes);
+    this.streams =
+        new StreamServices(
+            transactions,
+            catalog,
+            history,
+            new FeedServices(storage.changes, memory, spill, storage.clusterSettings, clock),
+            new Slots(
+                storage.identity.clusterId(),
+                catalog.entries(),
+                storage.holds,
+                transactions,
+                storage.clusterSettings,
+                clock,
+                scheduler),
+            new StatementPlanner(SystemTables.standard(), tableStatistics.forPlanner()),
+            storage.version);
+    this.backups =
+        new BackupServices(
+            transactions,
+            catalog,
+            history,
+            new Jobs(self, transactions, storage.localRanges, clock, scheduler),
+            new Backups(
+                transactions,
+                catalog,
+                seams.destinations(),
+                storage.clusterSettings,
+                storage.identity.clusterId(),
+                seams.random().split("backups")),
+            cluster.backends,
+            storage.clusterSettings,
+            cluster.storedSettings,
+            clock);
+    PlanCache plans = new PlanCache(metrics);
+    NodeUsage usage =
+        new NodeUsage(self, cluster.backends.questions(), catalog, tableStatistics, clock);
+    this.services =
+        new SqlServices(
+            transactions,
+            catalog,
+            streams.history(),
+            new NodeStreams(streams),
+            backups.jobs(),
+            new BackupCommands(backups),
+            streams.planner(),
+            plans,
+            tableStatistics,
+            new TableSampler(transactions, memory, spill, seams.random().split("statistics")),
+            usage,
+            new RowIds(catalog.entries()),
+            new SequenceStore(catalog.entries()),
+            new NotificationHub(transactions, clock, scheduler, this::tellOfNotifications),
+            cluster.backends,
+            new RangeBorders(storage.sender, storage.status::gather),
+            new NodeSystemState(node, new RelationSizes(storage.sender), clock.wallMillis() * 1000),
+            metrics,
+            memory,
+            spill,
+            new Flows(
+                seams.transport(),
+                clock,
+                scheduler,
+                storage.admission,
+                transactions,
+                FragmentFlow.factory(memory, spill, usage.tables()),
+                () ->
+                    storage.version.isActive(FormatFeature.SHUFFLES)
+                        ? storage.addresses.hosts()
+                        : 0,
+                span -> SpanCuts.of(seams.engine(), span, Flows.PIECE_BYTES),
+                seams.tracer()),
+            storage.admission,
+            new Telemetry(seams.tracer(), settings.slowStatementMillis()),
+            storage.version,
+            storage.clusterSettings,
+            cluster.storedSettings,
+            clock,
+            seams.random().split("sql"));
+    this.statistics =
+        new StatisticsCollection(
+            catalog,
+            services.planner(),
+            services.plans(),
+            tableStatistics,
+            services.sampler(),
+            services.usage(),
+            clock);
+    this.slotUpkeep = new SlotUpkeep(streams.slots(), catalog::latest, storage.localRanges);
+    this.indexJobs =
+        new IndexJobs(
+            transactions, catalog, services.planner(), memory, spill, clock, storage.localRanges);
+    RangePull pull =
+        new RangePull(
+            self,
+            storage.sender,
+            storage.condition,
+            storage.status::gather,
+            seams.random().split("restore"));
+    services
+        .jobs()
+        .register(
+            JobKind.RESTORE,
+            new RestoreRunner(
+                backups,
+                new RestoreServices(
+                    services.ranges(),
+                    pull,
+                    storage.admission,
+                    memory,
+                    spill,
+                    services.sequences(),
+                    services.planner(),
+                    services.sampler(),
+                    tableStatistics,
+                    services.usage()),
+                scheduler,
+                self));
+    this.schedules = new Schedules(backups, storage.localRanges, scheduler);
+    backups.backups().serve(backups, self, storage.localRanges, scheduler);
+  }
+
+  /** Others look by themselves before long, should this be lost. */
+  private void tellOfNotifications() {
+    for (NodeDescriptor member : storage.registry.known().members()) {
+      if (!member.id().equals(storage.identity.self())) {
+        seams.transport().send(member.id(), Channel.NOTIFICATIONS, new byte[0]);
+      }
+    }
+  }
+
+  void serve() {
+    Transport transport = seams.transport();
+    transport.register(Channel.FLOW, services.flows().handler());
+    transport.register(Channel.CATALOG, this::serveCatalog);
+    transport.register(Channel.NOTIFICATIONS, (_, _, _) -> services.notifications().look());
+  }
+
+  private void serveCatalog(NodeId from, byte[] payload, Transport.Reply reply) {
+    seams
+        .scheduler()
+        .spawn(
+            "catalog-change",
+            () -> {
+              try {
+                reply.ok(storage.catalog.serve(payload));
+              } catch (RuntimeException e) {
+                reply.error(String.valueOf(e.getMessage()));
+              }
+            });
+  }
+
+  void start() {
+    statistics.start(seams.scheduler());
+    indexJobs.start(seams.scheduler());
+    services.jobs().startAdopting();
+    schedules.start();
+  }
+
+  void startSlotUpkeep() {
+    slotUpkeep.start(seams.scheduler());
+  }
+
+  void close() {
+    statistics.close();
+    indexJobs.close();
+    slotUpkeep.close();
+    schedules.close();
+    services.jobs().close();
+    services.notifications().close();
+    services.flows().close();
+  }
+}
