@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import io.massifdb.kvapi.seam.Clock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -60,6 +61,27 @@ class SeamTest {
   private static final Set<String> EXEMPT_TYPES =
       Set.of("io.massifdb.rangestore.log.FileDisk", "io.massifdb.server.process.NodeProcess");
 
+  /// Who may call `Clock.sleep`.
+  private static final Set<String> SLEEPERS =
+      Set.of(
+          "Backoff",
+          "AdmittingClock",
+          // The wait is what was asked for: pg_sleep, and the simulated cost of a step.
+          "SessionEvaluation",
+          "Admission",
+          // These limit the rate of their work.
+          "ChangeFeed",
+          "CloseExecution",
+          "LoginThrottle",
+          "ScanPacer",
+          "SnapshotThrottle",
+          "SplitQueue",
+          "StateDigest",
+          "Sweeper",
+          // These let events gather before they look at them once.
+          "ContentionLog",
+          "TableWaitWatch");
+
   @Test
   void noCallGoesAroundTheSeams() {
     Set<String> wrong = new TreeSet<>();
@@ -76,6 +98,24 @@ class SeamTest {
       }
     }
     assertThat(wrong).isEmpty();
+  }
+
+  /// A retry goes through `Backoff` and a background loop through `PeriodicTask`, so that both show
+  /// in the metrics.
+  @Test
+  void onlyClassesWhoseJobIsToWaitSleep() {
+    Set<String> sleeping = new TreeSet<>();
+    for (JavaClass type : ProductionClasses.all()) {
+      if (MODULES.contains(Arrows.moduleOf(type.getPackageName()))
+          && type.getAccessesFromSelf().stream().anyMatch(SeamTest::isSleep)) {
+        sleeping.add(type.getName().replaceAll(".*\\.|\\$.*", ""));
+      }
+    }
+    assertThat(sleeping).containsExactlyInAnyOrderElementsOf(SLEEPERS);
+  }
+
+  private static boolean isSleep(JavaAccess<?> access) {
+    return access.getName().equals("sleep") && access.getTargetOwner().isAssignableTo(Clock.class);
   }
 
   private static String reason(CodeUnitAccessTarget target) {

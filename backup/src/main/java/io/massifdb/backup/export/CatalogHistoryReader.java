@@ -7,6 +7,7 @@ import io.massifdb.cluster.job.Pauses;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.ChangeQuery;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ final class CatalogHistoryReader {
   static void awaitEnd(BackupServices services, BackupSpec spec, Runnable cancelled) {
     while (!services.transactions().now().isAfter(spec.end())) {
       cancelled.run();
-      Pauses.sleep(services.clock(), Duration.ofMillis(1));
+      Pauses.pause(services.clock(), Backoff.constant("backup-end", Duration.ofMillis(1)), 1);
     }
   }
 

@@ -7,6 +7,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSetting;
+import io.massifdb.kvapi.task.PeriodicTask;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +36,7 @@ public final class Schedules implements AutoCloseable {
   private final ScheduleStore store;
   private final ScheduleRunner runner;
   private final Set<Long> advancing = ConcurrentHashMap.newKeySet();
-  private volatile boolean closed;
+  private final PeriodicTask rounds;
 
   public Schedules(BackupServices services, LeaseView lease, Scheduler scheduler) {
     this.services = services;
@@ -43,33 +44,29 @@ public final class Schedules implements AutoCloseable {
     this.scheduler = scheduler;
     this.store = new ScheduleStore(services.transactions(), services.clock());
     this.runner = new ScheduleRunner(services, store);
+    this.rounds =
+        new PeriodicTask(
+            "schedules",
+            services.clock(),
+            () -> services.settings().get(INTERVAL),
+            this::roundIfLeader,
+            e -> LOG.debug("schedules not read", e));
   }
 
   public void start() {
     new DestinationCheck(services).serve();
-    scheduler.spawnBackground("schedules", scheduler.vital(this::run));
+    rounds.startInBackground(scheduler);
   }
 
   @Override
   public void close() {
-    closed = true;
+    rounds.close();
   }
 
-  private void run() {
-    while (!closed) {
-      try {
-        services.clock().sleep(services.settings().get(INTERVAL));
-        if (!closed
-            && services.settings().isActive(FormatFeature.BACKUP_SCHEDULES)
-            && lease.leaseTerm(RangeId.SYSTEM).isPresent()) {
-          round();
-        }
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return;
-      } catch (RuntimeException e) {
-        LOG.debug("schedules not read", e);
-      }
+  private void roundIfLeader() {
+    if (services.settings().isActive(FormatFeature.BACKUP_SCHEDULES)
+        && lease.leaseTerm(RangeId.SYSTEM).isPresent()) {
+      round();
     }
   }
 
@@ -89,7 +86,7 @@ public final class Schedules implements AutoCloseable {
     try {
       runner.advance(schedule);
     } catch (RuntimeException e) {
-      if (closed || JobErrors.isTransient(e)) {
+      if (rounds.isClosed() || JobErrors.isTransient(e)) {
         LOG.debug("schedule not advanced: id={}", schedule.id(), e);
       } else {
         LOG.warn("schedule not advanced: id={}", schedule.id(), e);

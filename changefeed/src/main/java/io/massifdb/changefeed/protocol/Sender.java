@@ -11,6 +11,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.StreamingClient;
@@ -25,7 +26,8 @@ import java.time.Duration;
  */
 final class Sender {
   private static final Duration FEED_WAIT = Duration.ofMillis(50);
-  private static final Duration WRITE_WAIT = Duration.ofMillis(5);
+  private static final Backoff WRITE_WAIT =
+      Backoff.constant("replication-write", Duration.ofMillis(5));
   private static final long SERVICE_NANOS = 20_000_000;
   private static final long KEEPALIVE_NANOS = 250_000_000;
   private static final long CAUGHT_UP_MILLIS = 3_000;
@@ -121,10 +123,7 @@ final class Sender {
     slots.check(lease);
     tend();
     while (!client.isWritable() || !lease.isCurrent()) {
-      try {
-        clock.sleep(WRITE_WAIT);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
+      if (!WRITE_WAIT.tryPause(clock)) {
         throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
       }
       serve();

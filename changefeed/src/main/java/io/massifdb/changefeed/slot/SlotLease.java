@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.StopSignal;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.systemcatalog.state.SlotStatus;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
@@ -34,13 +35,14 @@ public final class SlotLease implements AutoCloseable {
   private final long token;
   private final int processId;
   private final ReentrantLock writing = new ReentrantLock();
+  private final PeriodicTask renewals;
+  private volatile boolean closed;
   private volatile boolean temporary;
   private volatile SlotPosition position;
   private volatile SlotPosition stored;
   private volatile SlotStatus.@Nullable Sender sender;
   private volatile long validUntilNanos;
   private volatile @Nullable SqlException broken;
-  private volatile boolean closed;
 
   private SlotLease(Slots slots, Slot taken, long token, int processId) {
     this.slots = slots;
@@ -50,6 +52,13 @@ public final class SlotLease implements AutoCloseable {
     this.temporary = taken.temporary();
     this.position = taken.position();
     this.stored = position;
+    this.renewals =
+        new PeriodicTask(
+            "slot-lease",
+            slots.clock,
+            () -> RENEWAL,
+            this::renew,
+            e -> LOG.debug("the lease of a replication slot was not renewed", e));
   }
 
   /** Null if the entry is not the expected one any more. */
@@ -58,7 +67,7 @@ public final class SlotLease implements AutoCloseable {
     if (!lease.write(expected, true)) {
       return null;
     }
-    slots.scheduler.spawn("replication slot", lease::renew);
+    lease.renewals.startOn(slots.scheduler::spawn);
     return lease;
   }
 
@@ -121,6 +130,7 @@ public final class SlotLease implements AutoCloseable {
 
   public void drop() {
     closed = true;
+    renewals.close();
     writing.lock();
     try {
       while (!slots.remove(own())) {
@@ -138,6 +148,7 @@ public final class SlotLease implements AutoCloseable {
       return;
     }
     closed = true;
+    renewals.close();
     if (slots.isClosed()) {
       return;
     }
@@ -154,18 +165,19 @@ public final class SlotLease implements AutoCloseable {
   }
 
   private void renew() {
-    while (!closed && !slots.isClosed() && !Thread.currentThread().isInterrupted()) {
-      try {
-        slots.pause(RENEWAL);
-        if (!closed && !slots.isClosed()) {
-          store(true);
-          followWithHold();
-        }
-      } catch (RuntimeException e) {
-        if (broken != null) {
-          return;
-        }
-        LOG.debug("the lease of a replication slot was not renewed", e);
+    try {
+      if (!slots.isClosed()) {
+        store(true);
+        followWithHold();
+      }
+    } catch (RuntimeException e) {
+      if (broken != null) {
+        renewals.close();
+      }
+      throw e;
+    } finally {
+      if (slots.isClosed()) {
+        renewals.close();
       }
     }
   }

@@ -36,7 +36,7 @@ public final class SlotUpkeep implements MetricSource, AutoCloseable {
     this.slots = slots;
     this.catalog = catalog;
     this.lease = lease;
-    this.rounds = new LeaderTask("replication slots", slots.clock, lease, PAUSE, this::round);
+    this.rounds = new LeaderTask("replication-slots", slots.clock, lease, PAUSE, this::round);
   }
 
   public void start(Scheduler scheduler) {

@@ -13,6 +13,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.systemcatalog.state.SlotStatus;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Slots implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("[a-z0-9_]{1,63}");
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Backoff POLL = Backoff.constant("replication-slot", Duration.ofMillis(50));
 
   final MetaEntries entries;
   final Holds holds;
@@ -130,7 +131,9 @@ public final class Slots implements AutoCloseable {
         expiry = Math.min(expiry, holder.expiresMillis());
       }
       cancelled.run();
-      pause(POLL);
+      if (!POLL.tryPause(clock)) {
+        throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
+      }
     }
   }
 
@@ -232,15 +235,6 @@ public final class Slots implements AutoCloseable {
       holds.release(slot.holdName(), slot.holdName());
     }
     return removed;
-  }
-
-  void pause(Duration duration) {
-    try {
-      clock.sleep(duration);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
-    }
   }
 
   private static void requireValid(String name) {

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.admission.Load;
 import io.massifdb.kvapi.placement.SpanPlacements;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.rangestore.Store;
 import io.massifdb.txnlayer.routing.PeerWatch;
 import java.time.Duration;
@@ -16,14 +17,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks the node and its cluster once a second and logs trouble once per episode. {@link #trouble}
  * only reads the last result, so it never waits. Thread-safe.
  */
 public final class HealthMonitor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration CALM = Duration.ofSeconds(10);
   private static final Duration START_GRACE = Duration.ofMinutes(1);
@@ -42,11 +47,13 @@ public final class HealthMonitor implements AutoCloseable {
   private final Episode unavailable = new Episode("this node can serve SQL again", Duration.ZERO);
   private final Episode overload = new Episode("this node is no longer overloaded", CALM);
   private final AtomicInteger failures = new AtomicInteger();
+  private final PeriodicTask probes;
+  private final PeriodicTask watches;
   private long refusals;
   private volatile String lastFailure = "";
   private volatile Liveness liveness = Liveness.UNCHECKED;
   private volatile boolean ready;
-  private volatile boolean closed;
+  private volatile long startedNanos;
 
   public HealthMonitor(
       Clock clock,
@@ -67,13 +74,16 @@ public final class HealthMonitor implements AutoCloseable {
     this.standings = standings;
     this.load = load;
     this.peers = new Peers(self, watch);
+    Consumer<Exception> log = e -> LOG.warn("a health check failed; the next round tries again", e);
+    this.probes = new PeriodicTask("health-probe", clock, () -> INTERVAL, this::probe, log);
+    this.watches = new PeriodicTask("health-watch", clock, () -> INTERVAL, this::watch, log);
   }
 
   /** The probe blocks while there is no quorum, so it has a thread of its own. */
   public void start(Scheduler scheduler) {
-    long started = clock.monotonicNanos();
-    scheduler.spawn("health-probe", scheduler.vital(() -> repeat(() -> probe(started))));
-    scheduler.spawnLoop("health-watch", scheduler.vital(() -> repeat(this::watch)));
+    startedNanos = clock.monotonicNanos();
+    probes.start(scheduler);
+    watches.startOn((name, run) -> scheduler.spawnLoop(name, scheduler.vital(run)));
   }
 
   /** The node has read the catalog: probes that failed while it started no longer count. */
@@ -100,17 +110,7 @@ public final class HealthMonitor implements AutoCloseable {
     return failures.get() >= FAILURES_MIN ? Optional.of(lastFailure) : Optional.empty();
   }
 
-  private void repeat(Runnable check) {
-    try {
-      for (clock.sleep(INTERVAL); !closed; clock.sleep(INTERVAL)) {
-        check.run();
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void probe(long startedNanos) {
+  private void probe() {
     String failure = runProbe();
     if (failure == null) {
       failures.set(0);
@@ -119,7 +119,7 @@ public final class HealthMonitor implements AutoCloseable {
       failures.incrementAndGet();
     }
     long now = clock.monotonicNanos();
-    if (!closed && (ready || now - startedNanos > START_GRACE.toNanos())) {
+    if (!probes.isClosed() && (ready || now - startedNanos > START_GRACE.toNanos())) {
       unavailable.update(
           probeFailure().map(it -> "this node cannot serve SQL: " + it).orElse(null), now);
     }
@@ -162,6 +162,7 @@ public final class HealthMonitor implements AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
+    probes.close();
+    watches.close();
   }
 }

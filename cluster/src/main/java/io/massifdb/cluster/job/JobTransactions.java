@@ -2,6 +2,7 @@ package io.massifdb.cluster.job;
 
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.ScanChunk;
@@ -22,7 +23,8 @@ import java.util.function.Function;
  */
 public final class JobTransactions {
   private static final int ATTEMPTS = 10;
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Backoff RETRY =
+      new Backoff("job-transaction", attempt -> Duration.ofMillis(20L * attempt));
 
   private final TransactionCoordinator transactions;
   private final Clock clock;
@@ -66,7 +68,7 @@ public final class JobTransactions {
       } finally {
         transaction.rollback();
       }
-      Pauses.sleep(clock, PAUSE.multipliedBy(attempt));
+      Pauses.pause(clock, RETRY, attempt);
     }
   }
 

@@ -3,6 +3,7 @@ package io.massifdb.cluster.job;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,10 +11,8 @@ import java.util.concurrent.CompletableFuture;
 public final class Pauses {
   private Pauses() {}
 
-  public static void sleep(Clock clock, Duration duration) {
-    try {
-      clock.sleep(duration);
-    } catch (InterruptedException _) {
+  public static void pause(Clock clock, Backoff backoff, int attempt) {
+    if (!backoff.tryPause(clock, attempt)) {
       throw interrupted();
     }
   }

@@ -8,6 +8,7 @@ import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.seam.Transport.Reply;
+import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -42,7 +43,7 @@ public final class Membership {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration CALL = Duration.ofSeconds(5);
   private static final Duration CALL_BACK = CALL.dividedBy(2);
-  private static final Duration PAUSE = Duration.ofMillis(300);
+  private static final Backoff RETRY = Backoff.constant("membership", Duration.ofMillis(300));
   private static final int BOOTSTRAP_ATTEMPTS = 10;
   private static final Duration DIAGNOSING = Duration.ofSeconds(10);
   private static final Duration FORMING = Duration.ofSeconds(60);
@@ -364,7 +365,7 @@ public final class Membership {
       if (reply instanceof ClusterReply.Identified || clock.monotonicNanos() - deadlineNanos > 0) {
         return reply;
       }
-      clock.sleep(PAUSE);
+      RETRY.pause(clock);
     }
   }
 
@@ -386,7 +387,7 @@ public final class Membership {
         LOG.warn("bootstrap of {}: {}", address, message);
         return;
       }
-      clock.sleep(PAUSE);
+      RETRY.pause(clock);
     }
   }
 
@@ -433,7 +434,7 @@ public final class Membership {
             }
           }
         }
-        clock.sleep(PAUSE);
+        RETRY.pause(clock);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

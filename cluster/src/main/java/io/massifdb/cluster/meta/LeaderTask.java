@@ -4,6 +4,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,48 +16,31 @@ import org.slf4j.LoggerFactory;
 public final class LeaderTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderTask.class);
 
-  private final String name;
-  private final Clock clock;
-  private final LeaseView lease;
-  private final Duration pause;
-  private final Runnable round;
-  private volatile boolean closed;
+  private final PeriodicTask task;
 
   public LeaderTask(String name, Clock clock, LeaseView lease, Duration pause, Runnable round) {
-    this.name = name;
-    this.clock = clock;
-    this.lease = lease;
-    this.pause = pause;
-    this.round = round;
+    PeriodicTask.Step ifLeader =
+        () -> {
+          if (lease.leaseTerm(RangeId.SYSTEM).isPresent()) {
+            round.run();
+          }
+        };
+    task =
+        new PeriodicTask(
+            name, clock, () -> pause, ifLeader, e -> LOG.debug("not done for now: {}", name, e));
   }
 
   public void start(Scheduler scheduler) {
-    scheduler.spawnBackground(name, scheduler.vital(this::run));
+    task.startInBackground(scheduler);
   }
 
   /** A round under way should end soon. */
   public boolean isClosed() {
-    return closed;
+    return task.isClosed();
   }
 
   @Override
   public void close() {
-    closed = true;
-  }
-
-  private void run() {
-    while (!closed) {
-      try {
-        clock.sleep(pause);
-        if (lease.leaseTerm(RangeId.SYSTEM).isPresent()) {
-          round.run();
-        }
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return;
-      } catch (RuntimeException e) {
-        LOG.debug("not done for now: {}", name, e);
-      }
-    }
+    task.close();
   }
 }

@@ -7,12 +7,12 @@ import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
-import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.kvapi.task.Backoff;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.rangestore.check.Checksum;
 import io.massifdb.rangestore.check.ReplicaChecks;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,50 +30,37 @@ public final class Repairs implements MetricSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
   private static final Duration COLLECT = Duration.ofSeconds(1);
   private static final Duration RECLAIM = Duration.ofSeconds(2);
+  private static final Backoff RETRY = Backoff.constant("replica-check", COLLECT.dividedBy(2));
   private static final int TRIES = 3;
 
   private final RepairParts node;
   private final CheckRounds rounds;
   private final DiskGuard guard;
+  private final List<PeriodicTask> tasks;
   private volatile boolean damaged;
   private volatile int rebuilding;
-  private volatile boolean closed;
-
-  private interface Step {
-    void run() throws InterruptedException, IOException;
-  }
 
   public Repairs(RepairParts node) {
     this.node = node;
     this.rounds = new CheckRounds(node);
     this.guard = new DiskGuard(node);
+    this.tasks =
+        List.of(
+            task("replica-checks", rounds::pause, rounds::step),
+            task("disk-guard", () -> DiskGuard.STEP, guard::step),
+            task("system-range", () -> COLLECT, this::followSystemRange),
+            task("disk-relief", () -> RECLAIM, this::reclaim));
     node.transport().register(Channel.REPAIR, this::receive);
   }
 
   /** Without it the node only answers the checks of others. */
   public void start() {
-    Scheduler scheduler = node.scheduler();
-    scheduler.spawn("replica-checks", scheduler.vital(() -> repeat(rounds::pause, rounds::step)));
-    scheduler.spawn("disk-guard", scheduler.vital(() -> repeat(() -> DiskGuard.STEP, guard::step)));
-    scheduler.spawn(
-        "system-range", scheduler.vital(() -> repeat(() -> COLLECT, this::followSystemRange)));
-    scheduler.spawn("disk-relief", scheduler.vital(() -> repeat(() -> RECLAIM, this::reclaim)));
+    tasks.forEach(task -> task.start(node.scheduler()));
   }
 
-  private void repeat(Supplier<Duration> pause, Step step) {
-    while (!closed) {
-      try {
-        node.clock().sleep(pause.get());
-        if (!closed) {
-          step.run();
-        }
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return;
-      } catch (IOException | RuntimeException e) {
-        LOG.debug("a step of repair was not done", e);
-      }
-    }
+  private PeriodicTask task(String name, Supplier<Duration> interval, PeriodicTask.Step step) {
+    return new PeriodicTask(
+        name, node.clock(), interval, step, e -> LOG.debug("a step of repair was not done", e));
   }
 
   /** No directory lists the system range, and the one voter that a gateway knows may be gone. */
@@ -109,7 +96,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
       if (result.outcome() != CheckOutcome.INCOMPLETE || tries == TRIES) {
         return new ClusterReply.RangeChecked(result.outcome().label(), result.detail());
       }
-      node.clock().sleep(COLLECT.dividedBy(2));
+      RETRY.pause(node.clock());
     }
   }
 
@@ -236,6 +223,6 @@ public final class Repairs implements MetricSource, AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
+    tasks.forEach(PeriodicTask::close);
   }
 }

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.EngineFolder;
 import io.massifdb.rangestore.engine.Folders;
@@ -43,6 +44,8 @@ import org.slf4j.LoggerFactory;
 public final class StoreRepair {
   private static final Logger LOG = LoggerFactory.getLogger(StoreRepair.class);
   private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Backoff RETRY = Backoff.constant("store-repair", LOOK);
+  private static final Backoff READERS = Backoff.constant("engine-readers", LOOK.dividedBy(10));
   private static final Duration HAND_OVER = Duration.ofSeconds(1);
   private static final int LOOKS_PER_STATUS = 10;
   private static final int READER_LOOKS = 100;
@@ -187,7 +190,7 @@ public final class StoreRepair {
     } catch (IOException | RuntimeException e) {
       if (!closed) {
         LOG.warn("a step of this node's repair failed and is tried again", e);
-        clock.sleep(LOOK);
+        RETRY.pause(clock);
       }
       return false;
     }
@@ -206,7 +209,7 @@ public final class StoreRepair {
         return true;
       }
     }
-    clock.sleep(LOOK);
+    RETRY.pause(clock);
     return false;
   }
 
@@ -270,7 +273,7 @@ public final class StoreRepair {
   public void awaitReaders(RocksEngine engine) {
     try {
       for (int i = 0; i < READER_LOOKS && damage.isDone() && engine.isInUse(); i++) {
-        clock.sleep(LOOK.dividedBy(10));
+        READERS.pause(clock);
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -10,6 +10,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -66,6 +67,7 @@ public final class ClusterVersion {
   private final AtomicInteger active;
   private volatile Map<NodeId, VersionRange> published;
   private volatile boolean closed;
+  private volatile @Nullable PeriodicTask refreshes;
   private final ReentrantLock marking = new ReentrantLock();
   private final AtomicBoolean toldOfPending = new AtomicBoolean();
   private volatile Supplier<byte @Nullable []> reader;
@@ -239,27 +241,26 @@ public final class ClusterVersion {
   }
 
   public void start(Scheduler scheduler, Clock clock) {
-    scheduler.spawn("cluster-version", scheduler.vital(() -> keepUpToDate(clock)));
+    AtomicBoolean complete = new AtomicBoolean();
+    PeriodicTask task =
+        new PeriodicTask(
+            "cluster-version",
+            clock,
+            () -> complete.get() ? INTERVAL : RETRY,
+            () -> complete.set(refresh()),
+            e -> LOG.debug("the active version was not read", e));
+    refreshes = task;
+    if (!closed) {
+      task.retryAfter(RETRY).wake();
+      task.start(scheduler);
+    }
   }
 
   public void close() {
     closed = true;
-  }
-
-  private void keepUpToDate(Clock clock) {
-    while (!closed) {
-      boolean complete = false;
-      try {
-        complete = refresh();
-      } catch (RuntimeException e) {
-        LOG.debug("the active version was not read", e);
-      }
-      try {
-        clock.sleep(complete ? INTERVAL : RETRY);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return;
-      }
+    PeriodicTask started = refreshes;
+    if (started != null) {
+      started.close();
     }
   }
 
@@ -295,7 +296,7 @@ public final class ClusterVersion {
       learn(version);
       notePending(limit < spoken.newest());
     } else {
-      closed = true;
+      close();
       unfit.accept(
           "the active format version of the cluster is %d, and this node speaks %s"
               .formatted(version, spoken));

@@ -82,7 +82,7 @@ public final class DroppedData implements AutoCloseable {
     this.ttl = ttl;
     this.catalogLease = catalogLease;
     this.loads = new PendingLoads(new MetaEntries(sender), transactions);
-    this.rounds = new LeaderTask("dropped data", clock, lease, interval, () -> round(false));
+    this.rounds = new LeaderTask("dropped-data", clock, lease, interval, () -> round(false));
   }
 
   public void start(Scheduler scheduler) {

@@ -3,6 +3,7 @@ package io.massifdb.ddl.lease;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -16,7 +17,7 @@ public record Waits(Clock clock) {
 
   public static final Duration CALL = Duration.ofSeconds(3);
 
-  private static final Duration POLL = Duration.ofMillis(20);
+  private static final Backoff POLL = Backoff.constant("catalog", Duration.ofMillis(20));
 
   public boolean await(CompletableFuture<?> future, Duration timeout, Runnable cancelled) {
     long deadline = clock.monotonicNanos() + timeout.toNanos();
@@ -38,9 +39,7 @@ public record Waits(Clock clock) {
   }
 
   public void pause() {
-    try {
-      clock.sleep(POLL);
-    } catch (InterruptedException e) {
+    if (!POLL.tryPause(clock)) {
       throw stopping();
     }
   }

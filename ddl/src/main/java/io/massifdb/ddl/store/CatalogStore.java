@@ -116,8 +116,7 @@ public final class CatalogStore implements AutoCloseable {
 
   /** Starts renewing the lease in the background. */
   public void start() {
-    scheduler.spawn(
-        "catalog-lease", scheduler.vital(() -> renewal.keepRenewing(fences::prolongAll)));
+    renewal.keepRenewing(scheduler, fences::prolongAll);
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -52,7 +53,11 @@ final class LeaseRenewal {
   private record Reading(long oracleMillis, long monotonicNanos) {}
 
   private volatile Timestamp lastPresent = Timestamp.ZERO;
-  private volatile boolean closed;
+  private final PeriodicTask renewals;
+  private volatile Runnable afterRenewal = () -> {};
+
+  /// In tenths of the lease's length. Only the runs of [#renewals] use it.
+  private int tenthsToRenewal;
 
   LeaseRenewal(
       NodeId self,
@@ -75,6 +80,13 @@ final class LeaseRenewal {
     this.book = book;
     this.cache = cache;
     this.sharedRefresh = new SharedRefresh(scheduler, this::refresh);
+    this.renewals =
+        new PeriodicTask(
+            "catalog-lease",
+            clock,
+            () -> leaseLength.dividedBy(10),
+            this::renewIfDue,
+            e -> LOG.debug("catalog lease not renewed", e));
   }
 
   /** The oracle's present of some seconds ago, as if its clock had not jumped ahead lately. */
@@ -101,7 +113,7 @@ final class LeaseRenewal {
     CompletableFuture<Void> outcome = sharedRefresh.start();
     while (!waits.await(outcome, Waits.SLICE)) {
       cancelled.run();
-      if (closed) {
+      if (renewals.isClosed()) {
         throw Waits.stopping();
       }
     }
@@ -165,30 +177,24 @@ final class LeaseRenewal {
   }
 
   /** Renews the lease until {@link #close}, and runs {@code also} after each renewal. */
-  void keepRenewing(Runnable also) {
-    try {
-      while (!closed) {
-        try {
-          refresh();
-          also.run();
-        } catch (RuntimeException e) {
-          LOG.debug("catalog lease not renewed", e);
-          clock.sleep(RETRY);
-          continue;
-        }
-        // A lapse ends the sessions that hold advisory locks, so a node with claims keeps more in
-        // reserve.
-        int tenths = 0;
-        do {
-          clock.sleep(leaseLength.dividedBy(10));
-        } while (++tenths < 3 && !locks.hasClaims());
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+  void keepRenewing(Scheduler scheduler, Runnable also) {
+    afterRenewal = also;
+    renewals.retryAfter(RETRY).wake();
+    renewals.start(scheduler);
+  }
+
+  private void renewIfDue() {
+    // A lapse ends the sessions that hold advisory locks, so a node with claims keeps more in
+    // reserve.
+    if (--tenthsToRenewal <= 0 || locks.hasClaims()) {
+      tenthsToRenewal = 0;
+      refresh();
+      afterRenewal.run();
+      tenthsToRenewal = 3;
     }
   }
 
   void close() {
-    closed = true;
+    renewals.close();
   }
 }

@@ -102,11 +102,19 @@ public final class PeriodicTask implements AutoCloseable {
 
   private void endPause() {
     Clock.Timer timer = pending.getAndSet(null);
-    if (timer != null) {
+    if (timer == null) {
+      return;
+    }
+    if (closed) {
       timer.cancel();
-      if (!closed) {
-        spawn.accept(name, this::run);
-      }
+    } else {
+      // Cancelling takes a lock of the clock, for which an event loop that wakes us must not wait.
+      spawn.accept(
+          name,
+          () -> {
+            timer.cancel();
+            run();
+          });
     }
   }
 

@@ -4,6 +4,7 @@ import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.InitState;
 import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.kvapi.seam.TransportException;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.server.command.config.DurationConverter;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.sqlengine.state.DefaultIsolation;
@@ -38,7 +39,7 @@ public final class InitCommand implements Callable<Integer> {
   private static final String ALPHABET = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
   private static final Duration GREETING = Duration.ofSeconds(10);
   private static final Duration WORK = Duration.ofMinutes(2);
-  private static final Duration LOOK = Duration.ofMillis(500);
+  private static final Backoff LOOK = Backoff.constant("init", Duration.ofMillis(500));
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -135,7 +136,7 @@ public final class InitCommand implements Callable<Integer> {
           }
         }
         said = state.missing();
-        clock.sleep(LOOK);
+        LOOK.pause(clock);
       }
     }
   }

@@ -10,6 +10,7 @@ import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.server.command.config.DurationConverter;
 import io.massifdb.server.seam.SystemClock;
 import java.time.Duration;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Parameters;
 public final class NodeCommand {
   private static final Duration CALL = Duration.ofSeconds(10);
   private static final int EMPTY_LOOKS = 2;
-  private static final Duration LOOK = Duration.ofSeconds(1);
+  private static final Backoff LOOK = Backoff.constant("decommission", Duration.ofSeconds(1));
 
   /** Prints the members, one a line, with what they hold and the format versions. */
   @Command(name = "status", description = "List the nodes.", mixinStandardHelpOptions = true)
@@ -231,7 +232,7 @@ public final class NodeCommand {
         if (timeout != null && clock.monotonicNanos() - began > timeout.toNanos()) {
           throw new IllegalStateException("not done in time; it goes on in the background");
         }
-        clock.sleep(LOOK);
+        LOOK.pause(clock);
       }
     }
   }

@@ -2,6 +2,8 @@ package io.massifdb.server.lifecycle;
 
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.Backoff;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.node.Node;
 import java.time.Duration;
@@ -28,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Drain implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
-  private static final Duration PAUSE = Duration.ofMillis(10);
+  private static final Backoff POLL = Backoff.constant("drain", Duration.ofMillis(10));
   private static final Duration LEASE_ROUND = Duration.ofSeconds(1);
   private static final Duration LEASE_WATCH = Duration.ofMillis(200);
 
@@ -57,6 +59,7 @@ public final class Drain implements AutoCloseable {
   private final AtomicReference<@Nullable Object> current = new AtomicReference<>();
 
   private volatile long movedLeaseNanos;
+  private volatile @Nullable PeriodicTask leaseWatch;
   private volatile boolean closed;
 
   public Drain(Node node, SqlServer sql, Clock clock, Scheduler scheduler) {
@@ -100,7 +103,7 @@ public final class Drain implements AutoCloseable {
     long leaseDeadline = after(leaseLimit);
     boolean keepsLeases = handOver(drain);
     while (keepsLeases && worthWaiting.getAsBoolean() && !isPast(leaseDeadline)) {
-      clock.sleep(PAUSE);
+      POLL.pause(clock);
       keepsLeases = handOver(drain);
     }
     await(deadline, () -> worthWaiting.getAsBoolean() && node.services().flows().size() > 0);
@@ -117,6 +120,7 @@ public final class Drain implements AutoCloseable {
     switching.lock();
     try {
       if (current.getAndSet(null) != null) {
+        endLeaseWatch();
         sql.drain(false);
         node.drain(false);
         LOG.info("the drain is undone");
@@ -138,8 +142,9 @@ public final class Drain implements AutoCloseable {
       LOG.info("draining: sessions={}", sql.sessions());
       node.drain(true);
       sql.drain(true);
-      scheduler.spawn(
-          "drain", () -> keepLeasesAway(clock, () -> goesOn(drain), () -> handOver(drain)));
+      if (!closed) {
+        leaseWatch = keepLeasesAway(clock, scheduler, () -> handOver(drain));
+      }
       return drain;
     } finally {
       switching.unlock();
@@ -155,25 +160,23 @@ public final class Drain implements AutoCloseable {
     return sql.sessions() > 0;
   }
 
-  interface HandOver {
-    void run() throws InterruptedException;
+  static PeriodicTask keepLeasesAway(Clock clock, Scheduler scheduler, PeriodicTask.Step handOver) {
+    PeriodicTask task =
+        new PeriodicTask(
+            "drain",
+            clock,
+            () -> LEASE_WATCH,
+            handOver,
+            e -> LOG.warn("a draining node could not hand its leases over, and tries again", e));
+    task.retryAfter(LEASE_ROUND.plus(LEASE_WATCH)).wake();
+    task.startOn(scheduler::spawn);
+    return task;
   }
 
-  static void keepLeasesAway(Clock clock, BooleanSupplier goesOn, HandOver handOver) {
-    try {
-      while (goesOn.getAsBoolean()) {
-        try {
-          handOver.run();
-        } catch (RuntimeException e) {
-          if (goesOn.getAsBoolean()) {
-            LOG.warn("a draining node could not hand its leases over, and tries again", e);
-            clock.sleep(LEASE_ROUND);
-          }
-        }
-        clock.sleep(LEASE_WATCH);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+  private void endLeaseWatch() {
+    PeriodicTask task = leaseWatch;
+    if (task != null) {
+      task.close();
     }
   }
 
@@ -194,9 +197,7 @@ public final class Drain implements AutoCloseable {
   }
 
   private void await(long deadlineNanos, BooleanSupplier waiting) throws InterruptedException {
-    while (waiting.getAsBoolean() && !isPast(deadlineNanos)) {
-      clock.sleep(PAUSE);
-    }
+    POLL.await(clock, () -> !waiting.getAsBoolean() || isPast(deadlineNanos));
   }
 
   private long after(Duration time) {
@@ -210,5 +211,6 @@ public final class Drain implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    endLeaseWatch();
   }
 }

@@ -1,6 +1,7 @@
 package io.massifdb.server.lifecycle;
 
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.Node;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /** What {@code /health} says of a member, from its start on. Thread-safe. */
 public final class Readiness implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  private static final Backoff POLL = Backoff.constant("catch-up", Duration.ofMillis(50));
   private static final Duration ASK_SOON = Duration.ofMillis(200);
   private static final Duration ASK_AGAIN = Duration.ofSeconds(2);
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -83,7 +84,7 @@ public final class Readiness implements AutoCloseable {
         LOG.warn("the node serves SQL, but is still catching up: replicas={}", behind);
         goOn.run();
       }
-      clock.sleep(PAUSE);
+      POLL.pause(clock);
     }
     if (patient) {
       goOn.run();

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Counts the sessions of one node against its limit and those of roles and databases. */
 final class ConnectionLimits {
   /** A client that closes and reconnects at once may overtake the end of its old session. */
-  private static final Duration PAUSE = Duration.ofMillis(25);
+  private static final Backoff RETRY = Backoff.constant("connection-limit", Duration.ofMillis(25));
 
   private static final int PAUSES = 8;
 
@@ -38,7 +39,7 @@ final class ConnectionLimits {
    */
   Runnable acquire(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
     String refusal = tryAcquire(role, database);
-    for (int i = 0; refusal != null && i < PAUSES && pause(); i++) {
+    for (int i = 0; refusal != null && i < PAUSES && RETRY.tryPause(clock); i++) {
       refusal = tryAcquire(role, database);
     }
     if (refusal != null) {
@@ -99,15 +100,5 @@ final class ConnectionLimits {
   private static void add(Map<Long, Integer> counts, long id, int change) {
     counts.merge(id, change, Integer::sum);
     counts.remove(id, 0);
-  }
-
-  private boolean pause() {
-    try {
-      clock.sleep(PAUSE);
-      return true;
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 }

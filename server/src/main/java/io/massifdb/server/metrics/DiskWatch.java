@@ -5,6 +5,7 @@ import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
   private final Clock clock;
   private volatile long quotaBytes;
   private volatile @Nullable Used used;
-  private volatile boolean closed;
+  private final PeriodicTask checks;
 
   /** Confined to the thread that checks. */
   private boolean warned;
@@ -37,6 +38,13 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
   public DiskWatch(Disk disk, Clock clock) {
     this.disk = disk;
     this.clock = clock;
+    this.checks =
+        new PeriodicTask(
+            "disk-watch",
+            clock,
+            () -> INTERVAL,
+            () -> space().ifPresent(this::check),
+            e -> LOG.warn("the disk was not checked", e));
   }
 
   /** The data directory may take no more than this, whatever its file system says; 0 for none. */
@@ -104,17 +112,7 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
 
   /** From now on it logs when the disk is nearly full, and when that is over. */
   public void start(Scheduler scheduler) {
-    scheduler.spawn("disk-watch", scheduler.vital(this::watch));
-  }
-
-  private void watch() {
-    try {
-      for (clock.sleep(INTERVAL); !closed; clock.sleep(INTERVAL)) {
-        space().ifPresent(this::check);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+    checks.start(scheduler);
   }
 
   /** Returns whether the warning stands. */
@@ -135,6 +133,6 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
 
   @Override
   public void close() {
-    closed = true;
+    checks.close();
   }
 }

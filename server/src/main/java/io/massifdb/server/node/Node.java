@@ -26,6 +26,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.loop.StoreFailure;
@@ -59,7 +60,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Node implements ClusterService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
-  private static final Duration READY_PAUSE = Duration.ofMillis(50);
+  private static final Backoff STARTING = Backoff.constant("start-up", Duration.ofMillis(50));
 
   private final StoragePart storage;
   private final ClusterPart cluster;
@@ -128,9 +129,7 @@ public final class Node implements ClusterService, AutoCloseable {
    * Blocks until statements can be served: the system range is led and the first catalog is there.
    */
   public void awaitReady() throws InterruptedException {
-    while (!storage.catalog.isInitialised() && !closed) {
-      storage.seams.clock().sleep(READY_PAUSE);
-    }
+    STARTING.await(storage.seams.clock(), () -> storage.catalog.isInitialised() || closed);
     health.monitor.markReady();
   }
 
@@ -149,7 +148,7 @@ public final class Node implements ClusterService, AutoCloseable {
         return;
       } catch (RuntimeException e) {
         LOG.debug("cluster settings not read yet", e);
-        storage.seams.clock().sleep(READY_PAUSE);
+        STARTING.pause(storage.seams.clock());
       }
     }
   }
@@ -306,10 +305,7 @@ public final class Node implements ClusterService, AutoCloseable {
           return;
         }
       }
-      try {
-        storage.seams.clock().sleep(READY_PAUSE);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (!STARTING.tryPause(storage.seams.clock())) {
         return;
       }
     }

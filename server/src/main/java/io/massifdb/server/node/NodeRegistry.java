@@ -14,6 +14,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,14 +41,14 @@ final class NodeRegistry {
   private final NodeAddresses addresses;
   private final NodeDescriptor self;
   private final List<NodeDescriptor> founders;
-  private final Clock clock;
+  private final PeriodicTask updates;
   private final KnownClusterFile file;
   private final Supplier<RangeDescriptor> systemRange;
   private final AtomicBoolean storing = new AtomicBoolean();
   private KnownCluster stored;
   private volatile KnownCluster known;
   private volatile Map<NodeId, NodeStanding> standings = Map.of();
-  private volatile boolean closed;
+  private boolean registered;
 
   /**
    * @param systemRange where it is as far as this node knows
@@ -64,7 +65,13 @@ final class NodeRegistry {
     this.addresses = addresses;
     this.self = self;
     this.founders = founders;
-    this.clock = clock;
+    this.updates =
+        new PeriodicTask(
+            "node-registry",
+            clock,
+            () -> INTERVAL,
+            this::update,
+            e -> LOG.debug("node registry not reached", e));
     this.file = file;
     this.systemRange = systemRange;
     this.stored = file.read();
@@ -72,11 +79,12 @@ final class NodeRegistry {
   }
 
   void start(Scheduler scheduler) {
-    scheduler.spawn("node-registry", scheduler.vital(this::keepUpToDate));
+    updates.retryAfter(RETRY).wake();
+    updates.start(scheduler);
   }
 
   void close() {
-    closed = true;
+    updates.close();
   }
 
   KnownCluster known() {
@@ -88,27 +96,12 @@ final class NodeRegistry {
     return standings;
   }
 
-  private void keepUpToDate() {
-    boolean registered = false;
-    while (!closed) {
-      Duration pause = INTERVAL;
-      try {
-        if (!registered) {
-          register();
-          registered = true;
-        }
-        learn();
-      } catch (RuntimeException e) {
-        LOG.debug("node registry not reached", e);
-        pause = RETRY;
-      }
-      try {
-        clock.sleep(pause);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return;
-      }
+  private void update() {
+    if (!registered) {
+      register();
+      registered = true;
     }
+    learn();
   }
 
   /** From now on nobody takes this node for one that never started. */

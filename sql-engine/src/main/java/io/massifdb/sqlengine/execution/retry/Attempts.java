@@ -10,6 +10,7 @@ import io.massifdb.expression.type.NewerLabels;
 import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.state.StatementErrors;
@@ -223,9 +224,12 @@ public final class Attempts {
 
   public void pause(int attempt) {
     metrics.restart();
-    long millis = Math.min(1L << Math.min(attempt, 6), 50);
+    Backoff jittered =
+        new Backoff(
+            "transaction",
+            n -> Duration.ofMillis(random.nextInt(Math.min(1 << Math.min(n, 6), 50)) + 1));
     try (var _ = transaction.waits().during(WaitEvent.RETRY_BACKOFF)) {
-      clock.sleep(Duration.ofMillis(random.nextInt((int) millis) + 1));
+      jittered.pause(clock, attempt);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new SqlException(

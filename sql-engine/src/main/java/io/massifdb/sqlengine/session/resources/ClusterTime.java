@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 
@@ -11,7 +12,7 @@ import java.time.Duration;
  * {@code massif_cluster_time()}: names the present for AS OF SYSTEM TIME, whatever the clocks say.
  */
 public final class ClusterTime {
-  private static final Duration PAUSE = Duration.ofMillis(1);
+  private static final Backoff POLL = Backoff.constant("cluster-time", Duration.ofMillis(1));
 
   private ClusterTime() {}
 
@@ -23,10 +24,7 @@ public final class ClusterTime {
     long millis = transactions.now().millis();
     do {
       Work.checkpoint();
-      try {
-        clock.sleep(PAUSE);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
+      if (!POLL.tryPause(clock)) {
         throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
       }
     } while (transactions.now().millis() == millis);

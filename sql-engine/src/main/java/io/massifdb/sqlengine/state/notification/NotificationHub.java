@@ -2,13 +2,13 @@ package io.massifdb.sqlengine.state.notification;
 
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,9 +30,10 @@ public final class NotificationHub {
   private final ReentrantLock lock = new ReentrantLock();
   private final Set<Listener> listeners = new LinkedHashSet<>();
   private long position;
-  private boolean running;
-  private volatile CompletableFuture<Boolean> news = new CompletableFuture<>();
   private volatile boolean closed;
+
+  /// Runs only while there are listeners, so that an idle node reads nothing.
+  private volatile PeriodicTask reader;
 
   /** A session that listens on something. */
   public interface Listener {
@@ -54,6 +55,7 @@ public final class NotificationHub {
     this.clock = clock;
     this.scheduler = scheduler;
     this.tellOthers = tellOthers;
+    this.reader = newReader();
   }
 
   /** Sends with the commit of the transaction, which must follow at once. */
@@ -69,7 +71,7 @@ public final class NotificationHub {
 
   /** There may be something new. Never blocks. */
   public void look() {
-    news.complete(true);
+    reader.wake();
   }
 
   /** From now on; what committed before is not received. */
@@ -78,14 +80,14 @@ public final class NotificationHub {
     try {
       if (listeners.isEmpty()) {
         position = log.last();
+        if (!closed) {
+          reader.start(scheduler);
+        }
       } else {
         advance();
       }
       listeners.add(listener);
-      if (!running) {
-        running = true;
-        scheduler.spawn("notifications", scheduler.vital(this::run));
-      }
+
     } finally {
       lock.unlock();
     }
@@ -94,7 +96,10 @@ public final class NotificationHub {
   public void remove(Listener listener) {
     lock.lock();
     try {
-      listeners.remove(listener);
+      if (listeners.remove(listener) && listeners.isEmpty()) {
+        reader.close();
+        reader = newReader();
+      }
     } finally {
       lock.unlock();
     }
@@ -137,34 +142,17 @@ public final class NotificationHub {
     }
   }
 
-  private void run() {
-    while (mayGoOn()) {
-      try {
-        if (clock.await(news, INTERVAL)) {
-          news = new CompletableFuture<>();
-        }
-        catchUp();
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return;
-      } catch (RuntimeException e) {
-        LOG.debug("notifications not read", e);
-      }
-    }
-  }
-
-  private boolean mayGoOn() {
-    lock.lock();
-    try {
-      running = !closed && !listeners.isEmpty();
-      return running;
-    } finally {
-      lock.unlock();
-    }
+  private PeriodicTask newReader() {
+    return new PeriodicTask(
+        "notifications",
+        clock,
+        () -> INTERVAL,
+        this::catchUp,
+        e -> LOG.debug("notifications not read", e));
   }
 
   public void close() {
     closed = true;
-    look();
+    reader.close();
   }
 }

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
@@ -16,7 +17,7 @@ public final class DatabaseUse {
   /** How often to look again: sessions that just ended may still be there. */
   private static final int LOOKS = 50;
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final Backoff POLL = Backoff.constant("database-use", Duration.ofMillis(100));
 
   private final ClusterBackends backends;
   private final Clock clock;
@@ -72,10 +73,7 @@ public final class DatabaseUse {
 
   private void pause() {
     checkCancelled.run();
-    try {
-      clock.sleep(PAUSE);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!POLL.tryPause(clock)) {
       throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
     }
   }

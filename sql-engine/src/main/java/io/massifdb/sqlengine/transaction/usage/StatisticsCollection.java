@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.sqlengine.state.plancache.PlanCache;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
@@ -29,8 +30,8 @@ public final class StatisticsCollection {
   private final PlanCache plans;
   private final NodeUsage usage;
   private final CatalogStore catalog;
-  private final Clock clock;
-  private volatile boolean closed;
+  private final PeriodicTask rounds;
+  private boolean known;
 
   /** The tables that had statistics or counts but were not in the catalog, in the last round. */
   private Set<Long> missing = Set.of();
@@ -49,37 +50,30 @@ public final class StatisticsCollection {
     this.plans = plans;
     this.usage = usage;
     this.catalog = catalog;
-    this.clock = clock;
+    this.rounds =
+        new PeriodicTask(
+            "statistics",
+            clock,
+            () -> known ? INTERVAL : FIRST,
+            this::round,
+            e -> LOG.debug("statistics not refreshed", e));
   }
 
   public void start(Scheduler scheduler) {
-    scheduler.spawnBackground("statistics", this::run);
+    rounds.startOn(scheduler::spawnBackground);
   }
 
   public void close() {
-    closed = true;
+    rounds.close();
   }
 
-  private void run() {
-    boolean known = false;
-    while (!closed) {
-      try {
-        clock.sleep(known ? INTERVAL : FIRST);
-      } catch (InterruptedException _) {
-        Thread.currentThread().interrupt();
-        return;
-      }
-      try {
-        store.refresh();
-        known = true;
-        store.due().forEach(this::collect);
-        usage.sweep();
-        removeOrphans();
-        plans.dropOutdated();
-      } catch (RuntimeException e) {
-        LOG.debug("statistics not refreshed", e);
-      }
-    }
+  private void round() {
+    store.refresh();
+    known = true;
+    store.due().forEach(this::collect);
+    usage.sweep();
+    removeOrphans();
+    plans.dropOutdated();
   }
 
   /** A table that is missing only once may be new to this node. */
@@ -87,13 +81,13 @@ public final class StatisticsCollection {
     Set<Long> before = missing;
     missing = new TreeSet<>(store.trackedTables());
     missing.removeIf(id -> catalog.latest().table(id).isPresent());
-    missing.stream().filter(id -> !closed && before.contains(id)).forEach(store::drop);
+    missing.stream().filter(id -> !rounds.isClosed() && before.contains(id)).forEach(store::drop);
   }
 
   private void collect(long tableId) {
     CatalogSnapshot latest = catalog.latest();
     var table = latest.table(tableId);
-    if (table.isEmpty() || closed) {
+    if (table.isEmpty() || rounds.isClosed()) {
       return;
     }
     store.put(tableId, sampler.sample(planner.indexedLayout(table.get(), latest), () -> {}));

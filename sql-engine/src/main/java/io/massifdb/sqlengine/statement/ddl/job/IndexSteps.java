@@ -29,6 +29,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.activity.IndexProgress;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
@@ -165,10 +166,7 @@ public final class IndexSteps {
         throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, now.error());
       }
       cancelled.run();
-      try {
-        clock.sleep(NOTE);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
+      if (!Backoff.constant("index-job", NOTE).tryPause(clock)) {
         throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
       }
     }
