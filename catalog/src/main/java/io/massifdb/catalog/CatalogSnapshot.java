@@ -7,6 +7,7 @@ import io.massifdb.catalog.LookupKey.Kind;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Every enumeration is in order of id. Each `with...` makes a new snapshot of the same version;
 /// whoever commits it calls [#withVersion].
-public final class CatalogSnapshot {
+public final class CatalogSnapshot implements Owner.Roles {
   private static final CatalogSnapshot EMPTY =
       new CatalogSnapshot(
           0, new Contents(byId(), byId(), byId(), byId(), byId(), Lookups.EMPTY), null, null);
@@ -412,6 +413,7 @@ public final class CatalogSnapshot {
     return asked == null ? found : asked.note(new Question.SchemaOf(id), found);
   }
 
+  @Override
   public Optional<RoleDescriptor> role(String name) {
     noteEverything();
     Optional<RoleDescriptor> stored = named(contents.roles, Kind.ROLE_NAME, 0, name);
@@ -420,6 +422,7 @@ public final class CatalogSnapshot {
         : unstoredRole(it -> it.name().equals(name));
   }
 
+  @Override
   public Optional<RoleDescriptor> role(long id) {
     noteEverything();
     return recorded(contents.roles.get(id)).or(() -> unstoredRole(it -> it.id() == id));

@@ -12,6 +12,7 @@ import io.massifdb.catalog.proto.CatalogProto.Type;
 import io.massifdb.catalog.proto.CatalogProto.TypeDefinition;
 import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RangeDefinition;
@@ -207,7 +208,7 @@ final class TypeCodec {
           .addChecksBuilder()
           .setName(check.name())
           .setSql(check.sql())
-          .setExpression(ByteString.copyFrom(ExpressionCodec.encode(check.condition())));
+          .setExpression(ByteString.copyFrom(ExpressionCodec.encode(Expression.of(check))));
     }
     return message;
   }

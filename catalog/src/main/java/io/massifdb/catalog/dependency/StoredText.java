@@ -1,12 +1,5 @@
 package io.massifdb.catalog.dependency;
 
-import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -97,6 +90,10 @@ public final class StoredText {
     return is(name, COLUMN) && name.indexOf('_') < 0;
   }
 
+  public static boolean isRelation(String reference) {
+    return is(reference, RELATION);
+  }
+
   public static boolean isOid(String reference) {
     return is(reference, OID);
   }
@@ -153,43 +150,6 @@ public final class StoredText {
   /// The text after a sequence got another id.
   public static String moved(String text, long from, long to) {
     return replace(text, it -> objectId(it) == from ? it.substring(0, 2) + to : it);
-  }
-
-  /// For messages that have a table at hand but no catalog: its columns and their types by name,
-  /// other objects by oid.
-  public static String readable(String text, TableDescriptor table) {
-    return replace(
-        text,
-        reference -> {
-          for (ColumnDescriptor column : table.columns()) {
-            SqlType type = column.type();
-            if (column.id() == columnId(reference)) {
-              return Quoting.identifier(column.name());
-            }
-            if (type.user() != null && reference.equals(relation(type.catalogOid()))) {
-              return type.sqlName();
-            }
-          }
-          return reference.equals(OWN_ROW)
-              ? Quoting.identifier(table.name())
-              : reference.substring(2);
-        });
-  }
-
-  /// For messages: columns, routines and types by their unqualified names.
-  public static String readable(String text, TableDescriptor table, CatalogSnapshot catalog) {
-    return replace(
-        text,
-        reference -> {
-          Relation named =
-              is(reference, RELATION) ? catalog.relation(objectId(reference)).orElse(null) : null;
-          if (named == null) {
-            return readable(reference, table);
-          }
-          return named instanceof RoutineDescriptor routine && routine.isOperator()
-              ? named.name()
-              : Quoting.identifier(named.name());
-        });
   }
 
   /// With what the function makes of each reference.

@@ -1,6 +1,5 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.call.Extension;
 import org.jspecify.annotations.Nullable;
 
@@ -12,11 +11,5 @@ public record InstalledExtension(
     Extension extension, long schemaId, @Nullable String comment, long ownerId) {
   public InstalledExtension withOwner(long roleId) {
     return new InstalledExtension(extension, schemaId, comment, roleId);
-  }
-
-  public Owner owner(CatalogSnapshot catalog, long databaseId) {
-    return ownerId == 0
-        ? catalog.database(databaseId).map(DatabaseDescriptor::owner).orElse(Owner.NOBODY)
-        : Owner.ofRole(ownerId);
   }
 }

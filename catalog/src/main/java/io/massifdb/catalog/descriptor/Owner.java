@@ -1,6 +1,5 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import java.util.Optional;
 
 /// Refers to the role that owns an object.
@@ -15,6 +14,13 @@ public record Owner(long roleId, String storedName) {
   /// No role or login can have an empty name.
   public static final Owner NOBODY = named("");
 
+  /// The part of a catalog that an owner needs.
+  public interface Roles {
+    Optional<RoleDescriptor> role(long id);
+
+    Optional<RoleDescriptor> role(String name);
+  }
+
   public static Owner ofRole(long roleId) {
     return new Owner(roleId, "");
   }
@@ -23,12 +29,12 @@ public record Owner(long roleId, String storedName) {
     return new Owner(0, name);
   }
 
-  public Optional<RoleDescriptor> role(CatalogSnapshot catalog) {
+  public Optional<RoleDescriptor> role(Roles catalog) {
     return roleId == 0 ? catalog.role(storedName) : catalog.role(roleId);
   }
 
   /// The owner's name in this catalog; empty if no role has the id.
-  public String name(CatalogSnapshot catalog) {
+  public String name(Roles catalog) {
     return roleId == 0 ? storedName : catalog.role(roleId).map(RoleDescriptor::name).orElse("");
   }
 
@@ -41,12 +47,12 @@ public record Owner(long roleId, String storedName) {
     return roleId == role.id() || isNamed(role.name());
   }
 
-  public boolean isSame(Owner other, CatalogSnapshot catalog) {
+  public boolean isSame(Owner other, Roles catalog) {
     return byId(catalog).equals(other.byId(catalog));
   }
 
   /// The same owner by id, if the catalog has its role.
-  public Owner byId(CatalogSnapshot catalog) {
+  public Owner byId(Roles catalog) {
     return roleId == 0 ? role(catalog).map(it -> ofRole(it.id())).orElse(this) : this;
   }
 }

@@ -1,7 +1,7 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.privilege.Rights;
 import java.util.List;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// A row-level security policy of a table.
@@ -42,8 +42,8 @@ public record Policy(
     }
   }
 
-  public boolean governs(Command asked, Rights role) {
-    return (command == Command.ALL || command == asked) && roleIds.stream().anyMatch(role::has);
+  public boolean governs(Command asked, LongPredicate hasRole) {
+    return (command == Command.ALL || command == asked) && roleIds.stream().anyMatch(hasRole::test);
   }
 
   public Policy withName(String other) {

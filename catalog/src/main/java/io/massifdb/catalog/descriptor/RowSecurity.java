@@ -1,6 +1,5 @@
 package io.massifdb.catalog.descriptor;
 
-import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -25,14 +24,6 @@ public record RowSecurity(Set<Option> options, List<Policy> policies) {
     FORCED,
     SECURITY_BARRIER,
     SECURITY_INVOKER
-  }
-
-  /// Whether the role sees and writes only the rows that the table's policies allow.
-  public static boolean restricts(TableDescriptor table, Rights role) {
-    RowSecurity security = role.governing(table).properties().security();
-    return security.has(Option.ENABLED)
-        && !role.bypassesRowSecurity()
-        && (security.has(Option.FORCED) || !role.ownsRelation(table));
   }
 
   public boolean has(Option option) {

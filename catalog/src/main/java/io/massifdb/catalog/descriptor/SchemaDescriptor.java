@@ -17,6 +17,9 @@ public record SchemaDescriptor(
     long version,
     List<DefinedCollation> collations)
     implements Descriptor {
+  /// Begins the name of each schema that holds the temporary tables of a session.
+  public static final String TEMPORARY_PREFIX = "pg_temp_";
+
   public SchemaDescriptor {
     requireNonNull(name);
     requireNonNull(owner);
@@ -62,5 +65,9 @@ public record SchemaDescriptor(
   public SchemaDescriptor withCollations(List<DefinedCollation> newCollations) {
     return new SchemaDescriptor(
         id, databaseId, name, owner, privileges, version + 1, newCollations);
+  }
+
+  public boolean isTemporary() {
+    return name.startsWith(TEMPORARY_PREFIX);
   }
 }

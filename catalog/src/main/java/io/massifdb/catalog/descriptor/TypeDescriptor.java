@@ -2,7 +2,6 @@ package io.massifdb.catalog.descriptor;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
@@ -60,14 +59,6 @@ public record TypeDescriptor(
   public TypeDescriptor withBaseDomain(long baseId) {
     return new TypeDescriptor(
         id, databaseId, schemaId, name, type, version, owner, privileges, baseId);
-  }
-
-  /// The checks of a domain without its copies of those of the base domain.
-  public List<DomainType.Check> ownChecks(CatalogSnapshot catalog) {
-    DomainType domain = requireNonNull(type.domain());
-    return catalog.relation(baseDomainId).orElse(null) instanceof TypeDescriptor base
-        ? domain.checksBeyond(requireNonNull(base.type().domain()))
-        : domain.checks();
   }
 
   public boolean isDomain() {

@@ -4,9 +4,13 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,9 +78,7 @@ public record TableLayout(
       ColumnDescriptor column = table.column(it.id());
       String text = column.defaultSql();
       String shown =
-          column.isExpression() && text != null
-              ? StoredText.readable(text, table, catalog)
-              : it.name();
+          column.isExpression() && text != null ? readable(text, table, catalog) : it.name();
       named.add(
           new TableColumn(
               it.id(), shown, it.type(), it.nullable(), it.hidden(), it.state(), it.virtual()));
@@ -99,7 +101,7 @@ public record TableLayout(
   static String shownName(TableDescriptor table, ColumnDescriptor column) {
     String expression = column.defaultSql();
     return column.isExpression() && expression != null
-        ? StoredText.readable(expression, table)
+        ? readable(expression, table)
         : column.name();
   }
 
@@ -142,5 +144,44 @@ public record TableLayout(
   /// For an error whose detail shows the values of the columns at these places.
   public ShownValues shown(List<Integer> ordinals) {
     return new ShownValues(tableId(), Each.map(ordinals, it -> columns().get(it).id()), null);
+  }
+
+  /// For messages that have a table at hand but no catalog: its columns and their types by name,
+  /// other objects by oid.
+  private static String readable(String text, TableDescriptor table) {
+    return StoredText.replace(
+        text,
+        reference -> {
+          for (ColumnDescriptor column : table.columns()) {
+            SqlType type = column.type();
+            if (column.id() == StoredText.columnId(reference)) {
+              return Quoting.identifier(column.name());
+            }
+            if (type.user() != null && reference.equals(StoredText.relation(type.catalogOid()))) {
+              return type.sqlName();
+            }
+          }
+          return reference.equals(StoredText.OWN_ROW)
+              ? Quoting.identifier(table.name())
+              : reference.substring(2);
+        });
+  }
+
+  /// For messages: columns, routines and types by their unqualified names.
+  private static String readable(String text, TableDescriptor table, CatalogSnapshot catalog) {
+    return StoredText.replace(
+        text,
+        reference -> {
+          Relation named =
+              StoredText.isRelation(reference)
+                  ? catalog.relation(StoredText.objectId(reference)).orElse(null)
+                  : null;
+          if (named == null) {
+            return readable(reference, table);
+          }
+          return named instanceof RoutineDescriptor routine && routine.isOperator()
+              ? named.name()
+              : Quoting.identifier(named.name());
+        });
   }
 }

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.DefinedConfiguration;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.expression.SqlException;
@@ -170,5 +171,11 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
                 + it.name())
         .findFirst()
         .orElse(null);
+  }
+
+  public Owner owner(InstalledExtension installed) {
+    return installed.ownerId() == 0
+        ? catalog.database(databaseId).map(DatabaseDescriptor::owner).orElse(Owner.NOBODY)
+        : Owner.ofRole(installed.ownerId());
   }
 }

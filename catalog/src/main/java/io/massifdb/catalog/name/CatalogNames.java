@@ -3,6 +3,7 @@ package io.massifdb.catalog.name;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
@@ -20,12 +21,12 @@ public final class CatalogNames {
 
   /// The name of a session's schema of temporary tables.
   public static String temporarySchema(long number) {
-    return TEMPORARY + "_" + number;
+    return SchemaDescriptor.TEMPORARY_PREFIX + number;
   }
 
   /// Whether the schema holds the temporary tables of a session.
   public static boolean isTemporary(String schemaName) {
-    return schemaName.startsWith(TEMPORARY + "_");
+    return schemaName.startsWith(SchemaDescriptor.TEMPORARY_PREFIX);
   }
 
   /// Whether the catalog has this relation in a temporary schema.

@@ -12,11 +12,13 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -92,7 +94,7 @@ public final class CatalogTypes {
   /// the names of the others, which the first release had.
   public static boolean isLookedUp(SqlType type) {
     return type.kind().category() != 'V'
-        && (type.isArray() ? type.elementType() : type).kind().dataType() != null;
+        && (type.isArray() ? type.elementType() : type).kind().isAdded();
   }
 
   /// No built-in type has such a name.
@@ -181,5 +183,13 @@ public final class CatalogTypes {
       return type;
     }
     return ofElements ? SqlType.declaredArray(found.type()) : found.type();
+  }
+
+  /// The checks of a domain without its copies of those of the base domain.
+  public static List<DomainType.Check> ownChecks(TypeDescriptor type, CatalogSnapshot catalog) {
+    DomainType domain = Objects.requireNonNull(type.type().domain());
+    return catalog.relation(type.baseDomainId()).orElse(null) instanceof TypeDescriptor base
+        ? domain.checksBeyond(Objects.requireNonNull(base.type().domain()))
+        : domain.checks();
   }
 }

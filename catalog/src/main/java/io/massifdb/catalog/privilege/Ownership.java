@@ -11,7 +11,6 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
-import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.collect.Each;
 import java.util.Collection;
 import java.util.List;
@@ -28,7 +27,7 @@ public final class Ownership {
   /// because it belongs to its session, whichever role made it.
   public static boolean any(CatalogSnapshot catalog, Predicate<Owner> test) {
     return objects(catalog)
-        .filter(it -> !(it instanceof SchemaDescriptor && CatalogNames.isTemporary(it.name())))
+        .filter(it -> !(it instanceof SchemaDescriptor schema && schema.isTemporary()))
         .flatMap(Ownership::owners)
         .anyMatch(test);
   }

@@ -3,7 +3,6 @@ package io.massifdb.catalog.privilege;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
@@ -94,7 +93,7 @@ public record PastRead(Rights reader, Source source) {
           now == null
               ? readerThen().may("select", table) || reader.owns(newest(leaf).owner())
               : Each.any(PartitionTree.ancestors(today, now), it -> it.id() == table.id())
-                  || (reader.may("select", now) && !RowSecurity.restricts(now, reader));
+                  || (reader.may("select", now) && !reader.isSubjectToPolicies(now));
       if (!open) {
         return false;
       }

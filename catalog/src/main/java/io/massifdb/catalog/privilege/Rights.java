@@ -9,13 +9,13 @@ import io.massifdb.catalog.descriptor.PredefinedRole;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Membership;
 import io.massifdb.catalog.grant.Privilege;
-import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.ArrayDeque;
@@ -194,6 +194,14 @@ public final class Rights {
     return unrestricted || (role != null && role.bypassRowSecurity());
   }
 
+  /// Whether the role sees and writes only the rows that the table's policies allow.
+  public boolean isSubjectToPolicies(TableDescriptor table) {
+    RowSecurity security = governing(table).properties().security();
+    return security.has(RowSecurity.Option.ENABLED)
+        && !bypassesRowSecurity()
+        && (security.has(RowSecurity.Option.FORCED) || !ownsRelation(table));
+  }
+
   public boolean mayCreateRoles() {
     return unrestricted || (role != null && role.createRole());
   }
@@ -359,7 +367,7 @@ public final class Rights {
   /// Whether the user may look into the schema. A temporary schema belongs to a session, not to a
   /// role, so the caller must check that it is the session's own.
   public boolean mayUse(SchemaDescriptor schema) {
-    return CatalogNames.isTemporary(schema.name()) || may("usage", schema);
+    return schema.isTemporary() || may("usage", schema);
   }
 
   public boolean may(String privilege, DatabaseDescriptor database) {

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.InstalledExtension;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.ddl.DdlContext;
@@ -155,7 +156,10 @@ public final class Extensions {
   private static void requireOwner(String name, DdlContext context) {
     InstalledExtension found = find(name, context);
     if (found != null) {
-      context.requireOwner("extension", name, found.owner(context.catalog(), context.databaseId()));
+      context.requireOwner(
+          "extension",
+          name,
+          new CatalogExtensions(context.catalog(), context.databaseId()).owner(found));
     } else if (!context.rights().may("create", context.database())) {
       context.requireOwner("extension", name, context.database().owner());
     }

@@ -19,8 +19,8 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.OperatorFunctions;
 import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.Polymorphism;
 import io.massifdb.expression.registry.ResolvedFunction;
-import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
@@ -126,7 +126,7 @@ final class AggregateDefinition {
         SqlType result =
             polymorphic
                 ? routine.result()
-                : RoutineFunctions.instantiated(routine.result(), routine.inputTypes(), types);
+                : Polymorphism.instantiated(routine.result(), routine.inputTypes(), types);
         return new Found(new Support(routine.id(), ""), result, routine.options().strict());
       }
     }

@@ -12,7 +12,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RangeDefinition.Identity;
 import io.massifdb.expression.type.SqlType;
@@ -59,7 +59,7 @@ public final class RangeTypes {
   }
 
   private static String multirangeName(String range) {
-    return TextParser.cutName(
+    return Texts.cutName(
         range.contains("range")
             ? range.replaceFirst("range", "multirange")
             : range + "_multirange");

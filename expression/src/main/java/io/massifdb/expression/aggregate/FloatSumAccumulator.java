@@ -1,8 +1,8 @@
 package io.massifdb.expression.aggregate;
 
-import io.massifdb.expression.function.math.ArithmeticFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
@@ -36,7 +36,7 @@ final class FloatSumAccumulator implements Accumulator {
   }
 
   private void add(int group, double value, long count) {
-    double sum = ArithmeticFunctions.floating('+', sums[group], value);
+    double sum = CheckedArithmetic.floating('+', sums[group], value);
     sums[group] = type.kind() == TypeKind.FLOAT4 && !average ? (float) sum : sum;
     counts[group] += count;
   }

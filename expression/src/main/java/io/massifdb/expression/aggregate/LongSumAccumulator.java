@@ -1,7 +1,7 @@
 package io.massifdb.expression.aggregate;
 
-import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.LongVector;
@@ -28,7 +28,7 @@ final class LongSumAccumulator implements Accumulator {
       sums[group] = Math.addExact(sums[group], value);
       present[group] = true;
     } catch (ArithmeticException _) {
-      throw Casts.integerOutOfRange(SqlType.INT8);
+      throw CheckedArithmetic.integerOutOfRange(SqlType.INT8);
     }
   }
 

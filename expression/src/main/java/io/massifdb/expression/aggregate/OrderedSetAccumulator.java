@@ -3,12 +3,12 @@ package io.massifdb.expression.aggregate;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.Comparisons;
-import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.function.datetime.DateTimeFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.RecordValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +103,7 @@ final class OrderedSetAccumulator extends BoxedAccumulator<OrderedSetAccumulator
       throw new SqlException(
           SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
           "percentile value "
-              + TextFormat.formatDouble(fractionOfRows)
+              + NumberText.formatDouble(fractionOfRows)
               + " is not between 0 and 1");
     }
     if (kind == Kind.DISCRETE) {

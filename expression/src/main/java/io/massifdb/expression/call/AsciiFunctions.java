@@ -49,7 +49,8 @@ public final class AsciiFunctions {
         function.variadic(),
         flags,
         variant,
-        function.origin());
+        function.origin(),
+        function.feature());
   }
 
   /// Whether built-in functions of this name ask which characters are letters.

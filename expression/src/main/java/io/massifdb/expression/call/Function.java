@@ -1,8 +1,6 @@
 package io.massifdb.expression.call;
 
-import io.massifdb.expression.codec.ExpressionCodec;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.Iterator;
@@ -17,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///   is the type of each further argument
 /// @param optional how many arguments at the end may be left out (they have defaults)
 /// @param result declared type, which may be polymorphic
+/// @param feature what a node needs to know the function
 public record Function(
     String name,
     List<SqlType> arguments,
@@ -26,7 +25,8 @@ public record Function(
     boolean variadic,
     Set<Flag> flags,
     Implementation implementation,
-    Origin origin) {
+    Origin origin,
+    FormatFeature feature) {
 
   /// Where a function comes from.
   public sealed interface Origin {
@@ -59,8 +59,6 @@ public record Function(
     GATEWAY_ONLY,
     /// One of [io.massifdb.expression.call.AsciiFunctions], which no codec can write.
     ASCII_VARIANT,
-    /// Unknown to nodes that lack [FormatFeature#APPLICATION_TYPES].
-    NEEDS_APPLICATION_TYPES,
     /// An aggregate that may be computed of parts of the rows and merged in their order: it gives
     /// the same value then, in its last digit, and fails on the same rows.
     MERGEABLE
@@ -81,7 +79,17 @@ public record Function(
       boolean variadic,
       Set<Flag> flags,
       Implementation implementation) {
-    this(name, arguments, optional, result, kind, variadic, flags, implementation, Origin.BUILT_IN);
+    this(
+        name,
+        arguments,
+        optional,
+        result,
+        kind,
+        variadic,
+        flags,
+        implementation,
+        Origin.BUILT_IN,
+        FormatFeature.BASE);
   }
 
   /// What a call site knows besides the values.
@@ -117,13 +125,6 @@ public record Function(
   @FunctionalInterface
   public non-sealed interface Aggregate extends Implementation {
     Accumulator create(List<SqlType> arguments, SqlType result, EvaluationContext context);
-  }
-
-  /// The feature that a node needs to know the function.
-  public FormatFeature feature() {
-    return flags.contains(Flag.NEEDS_APPLICATION_TYPES)
-        ? FormatFeature.APPLICATION_TYPES
-        : FormatFeature.BASE;
   }
 
   public boolean isStrict() {

@@ -4,7 +4,6 @@ import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.value.Numeric;
@@ -108,25 +107,18 @@ public final class DatumCodec {
   }
 
   static Object readBody(ByteReader in, SqlType type) {
-    return switch (type.kind().representation()) {
-      case LONG -> type.kind() == TypeKind.BOOLEAN ? in.readByte() != 0 : (Object) in.readSigned();
+    return switch (type.kind().datum()) {
+      case BOOLEAN -> in.readByte() != 0;
+      case LONG -> in.readSigned();
       case DOUBLE -> Double.longBitsToDouble(in.readLong());
-      case BYTES ->
-          type.kind().isBytes()
-              ? in.readBytes(in.remaining())
-              : switch (type.kind()) {
-                case UUID -> new UUID(in.readLong(), in.readLong());
-                default -> new String(in.readBytes(in.remaining()), StandardCharsets.UTF_8);
-              };
-      case OBJECT ->
-          switch (type.kind()) {
-            case NUMERIC -> readNumeric(in, in.readByte());
-            case INTERVAL ->
-                new Interval((int) in.readSigned(), (int) in.readSigned(), in.readSigned());
-            case ARRAY, INT2VECTOR, OIDVECTOR -> readArray(in, type);
-            case RECORD -> readRecord(in, type.row());
-            default -> throw new AssertionError("no datum of " + type);
-          };
+      case TEXT -> new String(in.readBytes(in.remaining()), StandardCharsets.UTF_8);
+      case BYTES -> in.readBytes(in.remaining());
+      case UUID -> new UUID(in.readLong(), in.readLong());
+      case NUMERIC -> readNumeric(in, in.readByte());
+      case INTERVAL -> new Interval((int) in.readSigned(), (int) in.readSigned(), in.readSigned());
+      case ARRAY -> readArray(in, type);
+      case RECORD -> readRecord(in, type.row());
+      case ANY -> throw new AssertionError("no datum of " + type);
     };
   }
 

@@ -3,7 +3,7 @@ package io.massifdb.expression.codec;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.datatype.BuiltIns;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.And;
 import io.massifdb.expression.tree.Expression.ArrayConstructor;
@@ -202,7 +202,7 @@ public final class ExpressionCodec {
       case 3 -> new Parameter(in.readCount(), DatumCodec.readType(in));
       case 4 -> new Correlation(in.readCount(), in.readCount(), DatumCodec.readType(in));
       case 5 -> {
-        Function function = FunctionLibrary.bySignature(in.readString());
+        Function function = BuiltIns.ALL.function(in.readString());
         SqlType type = DatumCodec.readType(in);
         yield new Call(function, readAll(in), type);
       }
@@ -227,7 +227,7 @@ public final class ExpressionCodec {
       }
       case 15 -> new In(read(in), readAll(in));
       case 16 -> {
-        Function operator = FunctionLibrary.bySignature(in.readString());
+        Function operator = BuiltIns.ALL.function(in.readString());
         boolean all = in.readByte() != 0;
         yield new Quantified(operator, read(in), read(in), all);
       }

@@ -2,7 +2,7 @@ package io.massifdb.expression.codec;
 
 import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -35,7 +35,7 @@ public final class KeyCodec {
   /// Whether a value that is decoded from a key is the one that was encoded. If not (`1.00` comes
   /// back as `1`), a column must be stored in the row value as well.
   public static boolean isExact(SqlType type) {
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     if (order != null) {
       return order.isExact();
     }
@@ -64,14 +64,11 @@ public final class KeyCodec {
 
   /// Whether values of the type can stand in any key, also one of statistics or a hash table.
   public static boolean isSupported(SqlType type) {
-    DataType own = type.kind().dataType();
-    if (own != null) {
-      return own.isOrdered();
-    }
+
     return switch (type.kind()) {
       case ARRAY -> isSupported(type.elementType());
       case JSON, JSONPATH, RECORD, UNKNOWN, NAMED, VOID, CSTRING, TRIGGER, INTERNAL, XID -> false;
-      default -> !type.kind().isPolymorphic();
+      default -> !type.kind().isPolymorphic() && DataTypes.of(type.kind()).isOrdered();
     };
   }
 

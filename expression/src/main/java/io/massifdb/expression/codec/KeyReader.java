@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.collation.KeyOrder;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -97,24 +98,24 @@ public final class KeyReader {
   }
 
   private Object readValue(SqlType type) {
-    return switch (type.kind().representation()) {
-      case LONG -> type.kind() == TypeKind.BOOLEAN ? next() != 0 : (Object) readLong(type.kind());
+    return switch (type.kind().datum()) {
+      case BOOLEAN -> next() != 0;
+      case LONG -> readLong(type.kind());
       case DOUBLE -> {
         long bits = nextLong();
         yield Double.longBitsToDouble(bits < 0 ? bits ^ Long.MIN_VALUE : ~bits);
       }
-      case BYTES -> readBytes(type);
-      case OBJECT ->
-          switch (type.kind()) {
-            case NUMERIC -> readNumeric(type);
-            case INTERVAL -> {
-              long days = nextLong() ^ Long.MIN_VALUE;
-              long micros = nextLong() ^ Long.MIN_VALUE;
-              yield new Interval((int) (days / 30), (int) (days % 30), micros);
-            }
-            case RECORD -> readRecord(requireNonNull(type.row()));
-            default -> readArray(type.elementType());
-          };
+      case TEXT, BYTES -> readBytes(type);
+      case UUID -> new UUID(nextLong(), nextLong());
+      case NUMERIC -> readNumeric(type);
+      case INTERVAL -> {
+        long days = nextLong() ^ Long.MIN_VALUE;
+        long micros = nextLong() ^ Long.MIN_VALUE;
+        yield new Interval((int) (days / 30), (int) (days % 30), micros);
+      }
+      case ARRAY -> readArray(type.elementType());
+      case RECORD -> readRecord(requireNonNull(type.row()));
+      case ANY -> throw new AssertionError("no key of " + type);
     };
   }
 
@@ -131,9 +132,7 @@ public final class KeyReader {
   }
 
   private Object readBytes(SqlType type) {
-    if (type.kind() == TypeKind.UUID) {
-      return new UUID(nextLong(), nextLong());
-    }
+
     ByteWriter bytes = new ByteWriter(16);
     while (true) {
       int next = next();
@@ -142,7 +141,7 @@ public final class KeyReader {
       }
       bytes.writeByte(next);
     }
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     if (order != null) {
       return order.value(bytes.toBytes());
     }

@@ -4,8 +4,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.collation.KeyOrder;
-import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -65,7 +66,7 @@ public final class KeyWriter {
   }
 
   private void writeValue(Object value, SqlType type) {
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     if (order != null) {
       writeEscaped(order.key(value));
       return;
@@ -77,7 +78,7 @@ public final class KeyWriter {
       case String text -> {
         String significant =
             switch (type.kind()) {
-              case CHAR -> Casts.stripBlanks(text);
+              case CHAR -> Texts.stripBlanks(text);
               case JSONB -> JsonText.withoutTrailingZeros(text);
               default -> text;
             };

@@ -3,6 +3,7 @@ package io.massifdb.expression.codec;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
 import io.massifdb.expression.type.RangeDefinition;
@@ -169,7 +170,7 @@ final class UserTypeCodec {
     for (DomainType.Check check : domain.checks()) {
       out.writeString(check.name());
       out.writeString(check.sql());
-      ExpressionCodec.write(out, check.condition());
+      ExpressionCodec.write(out, Expression.of(check));
     }
   }
 

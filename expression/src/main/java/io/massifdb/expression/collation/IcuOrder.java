@@ -6,9 +6,8 @@ import com.ibm.icu.util.VersionInfo;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.bytes.ByteWriter;
-import io.massifdb.expression.datatype.Casts;
-import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.text.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +40,7 @@ record IcuOrder(Collation collation, boolean padded) implements KeyOrder {
   }
 
   private String significant(Object value) {
-    return padded ? Casts.stripBlanks((String) value) : (String) value;
+    return padded ? Texts.stripBlanks((String) value) : (String) value;
   }
 
   @Override
@@ -78,6 +77,6 @@ record IcuOrder(Collation collation, boolean padded) implements KeyOrder {
     String one = significant(left);
     String other = significant(right);
     int order = one.equals(other) ? 0 : collator(collation.locale()).compare(one, other);
-    return order == 0 && collation.deterministic() ? Comparisons.compareText(one, other) : order;
+    return order == 0 && collation.deterministic() ? Texts.compareText(one, other) : order;
   }
 }

@@ -4,6 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -26,13 +27,14 @@ public final class Comparisons {
 
   /// Order of two values of one type.
   public static int compare(Object left, Object right, SqlType type) {
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     if (order != null) {
       return order.compare(left, right);
     }
     return switch (type.kind()) {
       case FLOAT4, FLOAT8 -> compareDoubles((Double) left, (Double) right);
-      case CHAR -> compareText(Casts.stripBlanks((String) left), Casts.stripBlanks((String) right));
+      case CHAR ->
+          Texts.compareText(Texts.stripBlanks((String) left), Texts.stripBlanks((String) right));
 
       case UUID -> compareUuids((UUID) left, (UUID) right);
       case ARRAY, INT2VECTOR, OIDVECTOR -> compareArrays((ArrayValue) left, (ArrayValue) right);
@@ -42,7 +44,7 @@ public final class Comparisons {
           switch (left) {
             case Long number -> number.compareTo((Long) right);
             case byte[] bytes -> Arrays.compareUnsigned(bytes, (byte[]) right);
-            case String text -> compareText(text, (String) right);
+            case String text -> Texts.compareText(text, (String) right);
             case Boolean truth -> truth.compareTo((Boolean) right);
             case Numeric numeric -> numeric.compareTo((Numeric) right);
             case Interval interval -> interval.compareTo((Interval) right);
@@ -59,7 +61,7 @@ public final class Comparisons {
 
   /// Hash that agrees with [#equal].
   public static int hash(Object value, SqlType type) {
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     if (order != null && !order.isExact()) {
       return Arrays.hashCode(order.key(value));
     }
@@ -68,7 +70,7 @@ public final class Comparisons {
       case byte[] bytes -> Arrays.hashCode(bytes);
       case Interval interval -> interval.canonical().hashCode();
       case String text ->
-          type.kind() == TypeKind.CHAR ? Casts.stripBlanks(text).hashCode() : text.hashCode();
+          type.kind() == TypeKind.CHAR ? Texts.stripBlanks(text).hashCode() : text.hashCode();
       case ArrayValue array -> {
         int hash = 1;
         for (Object element : array.values()) {
@@ -114,22 +116,6 @@ public final class Comparisons {
       return 0;
     }
     return Boolean.compare(Double.isNaN(left), Double.isNaN(right));
-  }
-
-  /// Order of the UTF-8 bytes, which is that of the code points.
-  public static int compareText(String left, String right) {
-    int common = Math.min(left.length(), right.length());
-    for (int i = 0; i < common; i++) {
-      char a = left.charAt(i);
-      char b = right.charAt(i);
-      if (a != b) {
-        boolean surrogateA = Character.isSurrogate(a);
-        return surrogateA == Character.isSurrogate(b)
-            ? Character.compare(a, b)
-            : surrogateA ? 1 : -1;
-      }
-    }
-    return Integer.compare(left.length(), right.length());
   }
 
   private static int compareUuids(UUID left, UUID right) {
@@ -212,7 +198,7 @@ public final class Comparisons {
     }
     return switch (left) {
       case Numeric number -> number.compareTo((Numeric) right);
-      case String text -> compareText(text, (String) right);
+      case String text -> Texts.compareText(text, (String) right);
       case Boolean truth -> truth.compareTo((Boolean) right);
       case List<?> array -> compareJsonArrays(array, (List<?>) right);
       case Map<?, ?> object -> compareJsonObjects(object, (Map<?, ?>) right);
@@ -241,7 +227,7 @@ public final class Comparisons {
     Iterator<? extends Map.Entry<?, ?>> others = right.entrySet().iterator();
     for (Map.Entry<?, ?> entry : left.entrySet()) {
       Map.Entry<?, ?> other = others.next();
-      int order = compareText((String) entry.getKey(), (String) other.getKey());
+      int order = Texts.compareText((String) entry.getKey(), (String) other.getKey());
       if (order == 0) {
         order =
             compareJson(

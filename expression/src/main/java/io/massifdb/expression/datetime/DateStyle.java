@@ -1,6 +1,5 @@
 package io.massifdb.expression.datetime;
 
-import io.massifdb.expression.datatype.TextFormat;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.Locale;
@@ -64,8 +63,8 @@ public record DateStyle(Form form, Order order) {
 
   /// Without the era.
   public String date(LocalDate date) {
-    String day = TextFormat.padded(date.getDayOfMonth(), 2);
-    String month = TextFormat.padded(date.getMonthValue(), 2);
+    String day = DateTimeFormat.padded(date.getDayOfMonth(), 2);
+    String month = DateTimeFormat.padded(date.getMonthValue(), 2);
     return switch (form) {
       case ISO -> year(date) + "-" + month + "-" + day;
       case SQL -> inOrder(day, month, "/") + "/" + year(date);
@@ -77,11 +76,11 @@ public record DateStyle(Form form, Order order) {
   /// Without zone and era.
   public String timestamp(LocalDateTime local) {
     LocalDate date = local.toLocalDate();
-    String time = TextFormat.formatTime(local.toLocalTime().toNanoOfDay() / 1000);
+    String time = DateTimeFormat.formatTime(local.toLocalTime().toNanoOfDay() / 1000);
     if (form != Form.POSTGRES) {
       return date(date) + " " + time;
     }
-    String day = TextFormat.padded(date.getDayOfMonth(), 2);
+    String day = DateTimeFormat.padded(date.getDayOfMonth(), 2);
     return String.join(
         " ",
         shortName(date.getDayOfWeek()),
@@ -95,7 +94,7 @@ public record DateStyle(Form form, Order order) {
   }
 
   private static String year(LocalDate date) {
-    return TextFormat.padded(date.getYear() <= 0 ? 1 - date.getYear() : date.getYear(), 4);
+    return DateTimeFormat.padded(date.getYear() <= 0 ? 1 - date.getYear() : date.getYear(), 4);
   }
 
   private static String shortName(Enum<?> dayOrMonth) {

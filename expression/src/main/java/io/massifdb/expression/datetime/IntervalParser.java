@@ -2,7 +2,7 @@ package io.massifdb.expression.datetime;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.IntervalFields;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
@@ -50,8 +50,7 @@ public final class IntervalParser {
   /// @param fields the fields of the type: the finest is the unit of a number without one
   public static Interval parse(String text, int fields, IntervalStyle style) {
     IntervalParser parser = new IntervalParser(text, fields);
-    String plain =
-        TextParser.trim(text).toLowerCase(Locale.ROOT).replace("- ", "-").replace("+ ", "+");
+    String plain = Texts.trim(text).toLowerCase(Locale.ROOT).replace("- ", "-").replace("+ ", "+");
     return style == IntervalStyle.SQL_STANDARD && ONE_SIGN.matcher(plain).matches()
         ? DateTimes.negate(parser.parse(plain.substring(1)))
         : parser.parse(plain);

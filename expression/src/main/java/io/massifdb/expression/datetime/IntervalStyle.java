@@ -1,6 +1,5 @@
 package io.massifdb.expression.datetime;
 
-import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import java.math.BigDecimal;
@@ -19,7 +18,7 @@ public enum IntervalStyle {
 
   public String format(Interval interval) {
     return switch (this) {
-      case POSTGRES -> TextFormat.formatInterval(interval);
+      case POSTGRES -> DateTimeFormat.formatInterval(interval);
       case POSTGRES_VERBOSE -> interval.equals(Interval.ZERO) ? "@ 0" : verbose(fields(interval));
 
       case SQL_STANDARD -> interval.equals(Interval.ZERO) ? "0" : standard(interval);
@@ -58,7 +57,7 @@ public enum IntervalStyle {
     long days = interval.days();
     long micros = interval.micros();
     String yearMonth = Math.abs(months / 12) + "-" + Math.abs(months % 12);
-    String time = TextFormat.formatTime(micros).replaceFirst("^0", "");
+    String time = DateTimeFormat.formatTime(micros).replaceFirst("^0", "");
     if ((months != 0 && (days != 0 || micros != 0))
         || Long.signum(days) * Long.signum(micros) < 0) {
       return sign(months)

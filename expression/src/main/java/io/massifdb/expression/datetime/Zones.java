@@ -2,7 +2,6 @@ package io.massifdb.expression.datetime;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.zone.Abbreviations;
@@ -64,7 +63,7 @@ public final class Zones {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
           "interval time zone \""
-              + TextFormat.formatInterval(interval)
+              + DateTimeFormat.formatInterval(interval)
               + (calendar ? "\" must not include months or days" : "\" is out of range"));
     }
     return (int) seconds;

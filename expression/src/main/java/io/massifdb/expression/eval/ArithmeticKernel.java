@@ -1,11 +1,10 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.datatype.Casts;
-import io.massifdb.expression.function.math.ArithmeticFunctions;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.CompactDecimals;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
@@ -109,7 +108,7 @@ final class ArithmeticKernel extends CompiledExpression {
     for (int i = 0; i < count; i++) {
       int row = rows.row(i);
       if ((out[row] < minimum || out[row] > maximum) && !result.isNull(row)) {
-        throw Casts.integerOutOfRange(type());
+        throw CheckedArithmetic.integerOutOfRange(type());
       }
     }
   }
@@ -118,7 +117,7 @@ final class ArithmeticKernel extends CompiledExpression {
     for (int i = 0; i < rows.count(); i++) {
       int row = rows.row(i);
       if (!result.isNull(row)) {
-        result.setLong(row, ArithmeticFunctions.compute(operator, x[row], y[row], type()));
+        result.setLong(row, CheckedArithmetic.compute(operator, x[row], y[row], type()));
       }
     }
   }
@@ -127,7 +126,7 @@ final class ArithmeticKernel extends CompiledExpression {
     for (int i = 0; i < rows.count(); i++) {
       int row = rows.row(i);
       if (!result.isNull(row)) {
-        result.setDouble(row, ArithmeticFunctions.floating(operator, x[row], y[row]));
+        result.setDouble(row, CheckedArithmetic.floating(operator, x[row], y[row]));
       }
     }
   }

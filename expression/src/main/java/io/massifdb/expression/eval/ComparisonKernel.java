@@ -4,6 +4,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.datatype.Comparisons;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.vector.BytesVector;
@@ -44,7 +45,7 @@ final class ComparisonKernel extends CompiledExpression {
     boolean equality = function.name().equals("=") || function.name().equals("<>");
     if (!function.isOperator()
         || !hasKernel(left.type(), right.type())
-        || (!equality && left.type().keyOrder() != null)) {
+        || (!equality && DataTypes.keyOrder(left.type()) != null)) {
       return null;
     }
     return switch (function.name()) {
@@ -70,7 +71,7 @@ final class ComparisonKernel extends CompiledExpression {
     if (left.kind() != right.kind() && !(left.kind().isInteger() && right.kind().isInteger())) {
       return false;
     }
-    if (left.keyOrder() != null && !KeyCodec.isExact(left)) {
+    if (DataTypes.keyOrder(left) != null && !KeyCodec.isExact(left)) {
       return false;
     }
     return switch (left.kind().representation()) {
@@ -78,7 +79,7 @@ final class ComparisonKernel extends CompiledExpression {
       case BYTES ->
           switch (left.kind()) {
             case TEXT, VARCHAR, NAME, CHAR, BYTEA, UUID, INET, CIDR, MACADDR, PG_LSN -> true;
-            default -> left.kind().dataType() != null && KeyCodec.isSupported(left);
+            default -> left.kind().isAdded() && KeyCodec.isSupported(left);
           };
       case OBJECT -> left.kind() == TypeKind.NUMERIC;
     };

@@ -57,4 +57,11 @@ public interface DomainChecks {
       }
     };
   }
+
+  /// Returns the row if its fields meet the conditions of their domains. A row that comes from
+  /// outside needs this, because no conversion looks at a value that has the type already.
+  static RecordValue checked(RecordValue row, RowType type, EvaluationContext context) {
+    ofParts(SqlType.row(type)).check(row, context);
+    return row;
+  }
 }

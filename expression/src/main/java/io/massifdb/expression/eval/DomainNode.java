@@ -1,6 +1,7 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -27,7 +28,8 @@ public final class DomainNode extends CompiledExpression {
     this.domain = Objects.requireNonNull(target.domain());
     this.checks =
         domain.checks().stream().sorted(Comparator.comparing(DomainType.Check::name)).toList();
-    this.conditions = checks.stream().map(check -> Evaluator.compile(check.condition())).toList();
+    this.conditions =
+        checks.stream().map(check -> Evaluator.compile(Expression.of(check))).toList();
   }
 
   @Override

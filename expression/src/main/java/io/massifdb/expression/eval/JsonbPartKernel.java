@@ -1,7 +1,6 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.function.json.JsonAccess;
 import io.massifdb.expression.json.JsonbReader;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
@@ -77,7 +76,7 @@ final class JsonbPartKernel extends CompiledExpression {
       if (!(step instanceof String name)) {
         return null;
       }
-      steps.add(new Step(JsonbReader.spelled(name), JsonAccess.index(name)));
+      steps.add(new Step(JsonbReader.spelled(name), JsonbReader.index(name)));
     }
     return steps;
   }

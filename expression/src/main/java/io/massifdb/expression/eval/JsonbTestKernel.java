@@ -1,9 +1,9 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.function.json.JsonPathFunctions;
 import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.json.JsonPathParser;
+import io.massifdb.expression.json.JsonPathSteps;
 import io.massifdb.expression.json.JsonbReader;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.tree.Expression;
@@ -62,13 +62,13 @@ final class JsonbTestKernel extends CompiledExpression {
         JsonPath path = JsonPathParser.parse(text);
         boolean silent = name.equals("@?");
         yield context ->
-            (reader, root) -> JsonPathFunctions.exists(path, reader, root, silent, context);
+            (reader, root) -> new JsonPathSteps(path, reader, root, context).exists(silent);
       }
       case "@@", "jsonb_path_match" -> {
         JsonPath path = JsonPathParser.parse(text);
         boolean silent = name.equals("@@");
         yield context ->
-            (reader, root) -> JsonPathFunctions.match(path, reader, root, silent, context);
+            (reader, root) -> new JsonPathSteps(path, reader, root, context).match(silent);
       }
       default -> null;
     };

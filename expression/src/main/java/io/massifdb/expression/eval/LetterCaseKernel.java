@@ -1,8 +1,8 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -76,7 +76,7 @@ final class LetterCaseKernel extends CompiledExpression {
       if (!convertAscii(result.data(), result.start(row), result.end(row))) {
         String text = texts.getText(row);
         Headroom.require(2L * text.length());
-        result.setText(row, lowers ? StringFunctions.lower(text) : StringFunctions.upper(text));
+        result.setText(row, lowers ? Texts.lower(text) : Texts.upper(text));
       }
     }
     return result;

@@ -1,7 +1,7 @@
 package io.massifdb.expression.eval;
 
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.function.string.StringFunctions;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -45,7 +45,7 @@ final class LikeKernel extends CompiledExpression {
         || pattern.length() > PATTERN_LENGTH_MAX) {
       return null;
     }
-    byte[][] pieces = pieces(ignoresCase ? StringFunctions.lower(pattern) : pattern);
+    byte[][] pieces = pieces(ignoresCase ? Texts.lower(pattern) : pattern);
     CompiledExpression searched = ignoresCase ? LetterCaseKernel.of(text, true) : text;
     return pieces == null || searched == null
         ? null

@@ -2,7 +2,7 @@ package io.massifdb.expression.function;
 
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.datatype.Comparisons;
-import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -78,12 +78,11 @@ public final class ComparisonFunctions {
     registry.strict("texteq(text,text) bool", (a, _) -> compare(a, SqlType.TEXT) == 0);
   }
 
-  /// For each [DataType] with an order; ranges share theirs.
+  /// For each added type with an order; ranges share theirs.
   public static void registerDataTypes(FunctionRegistry registry) {
     List<String> pairs = new ArrayList<>(List.of(twice("anyrange"), twice("anymultirange")));
     for (TypeKind kind : TypeKind.values()) {
-      DataType own = kind.dataType();
-      if (own != null && own.isOrdered() && kind.category() != 'R') {
+      if (kind.isAdded() && DataTypes.of(kind).isOrdered() && kind.category() != 'R') {
         pairs.add(twice(kind.catalogName()));
       }
     }

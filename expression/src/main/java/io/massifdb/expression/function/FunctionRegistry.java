@@ -6,6 +6,7 @@ import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.call.Function.Kind;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Accumulator;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// an argument that may be left out, `variadic type` the last one that may be repeated.
 public final class FunctionRegistry {
   private final List<Entry> entries = new ArrayList<>();
-  private final Set<Flag> common = EnumSet.noneOf(Flag.class);
+  private FormatFeature feature = FormatFeature.BASE;
 
   /// One entry under construction.
   public static final class Entry {
@@ -31,6 +32,7 @@ public final class FunctionRegistry {
     private int optional;
     private boolean variadic;
     private @Nullable Extension extension;
+    private FormatFeature feature = FormatFeature.BASE;
 
     Entry(String signature, Kind kind, Set<Flag> flags, Function.Implementation implementation) {
       int open = signature.lastIndexOf('(');
@@ -74,6 +76,13 @@ public final class FunctionRegistry {
       return this;
     }
 
+    /// Says what a node needs to know this function. Until that is active, only the gateway runs
+    /// it.
+    public Entry since(FormatFeature added) {
+      feature = added;
+      return this;
+    }
+
     /// A function that takes or returns a type of an extension belongs to that extension.
     private Function build() {
       Extension owner = extension != null ? extension : Extension.of(result);
@@ -83,13 +92,22 @@ public final class FunctionRegistry {
       Function.Origin origin =
           owner == null ? Function.Origin.BUILT_IN : new Function.Origin.OfExtension(owner);
       return new Function(
-          name, arguments, optional, result, kind, variadic, flags, implementation, origin);
+          name,
+          arguments,
+          optional,
+          result,
+          kind,
+          variadic,
+          flags,
+          implementation,
+          origin,
+          feature);
     }
   }
 
-  /// Gives the flag to every function that is registered from now on.
-  public void flagFollowing(Flag flag) {
-    common.add(flag);
+  /// Says what a node needs to know the functions that are registered from now on.
+  public void since(FormatFeature added) {
+    feature = added;
   }
 
   /// Registers functions as members of an extension.
@@ -100,7 +118,7 @@ public final class FunctionRegistry {
   }
 
   private Entry add(Entry entry) {
-    entry.flags.addAll(common);
+    entry.feature = feature;
     entries.add(entry);
     return entry;
   }

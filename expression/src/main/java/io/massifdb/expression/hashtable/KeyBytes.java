@@ -1,8 +1,9 @@
 package io.massifdb.expression.hashtable;
 
 import io.massifdb.expression.collation.KeyOrder;
-import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -115,12 +116,12 @@ public final class KeyBytes {
   }
 
   private static boolean hasEqualForms(SqlType type) {
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     return order != null && !order.isExact();
   }
 
   private void putObject(@Nullable Object value, SqlType type) {
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     if (value != null && order != null && !order.isExact()) {
       byte[] key = order.key(value);
       putBytes(key, 0, key.length);
@@ -143,7 +144,7 @@ public final class KeyBytes {
           putText(
               switch (type.kind()) {
                 case JSONB -> JsonText.withoutTrailingZeros(text);
-                case CHAR -> Casts.stripBlanks(text);
+                case CHAR -> Texts.stripBlanks(text);
                 default -> text;
               });
       case byte[] data -> putBytes(data, 0, data.length);

@@ -2,11 +2,11 @@ package io.massifdb.expression.json;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.json.JsonPath.Node;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.regex.RegularExpressions;
 import io.massifdb.expression.text.SearchedText;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import java.util.ArrayList;
@@ -254,7 +254,7 @@ public final class JsonPathParser {
     if (at < text.length() && isNamePart(text.charAt(at))) {
       throw error();
     }
-    return TextParser.parseNumeric(number.group());
+    return NumberText.parseNumeric(number.group());
   }
 
   private Node steps(Node start) {

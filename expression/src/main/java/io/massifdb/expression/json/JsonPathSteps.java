@@ -3,13 +3,12 @@ package io.massifdb.expression.json;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.datatype.Comparisons;
-import io.massifdb.expression.datatype.TextParser;
-import io.massifdb.expression.function.json.JsonFunctions;
 import io.massifdb.expression.json.JsonPath.Node;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.regex.RegexSearch;
-import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.text.Texts;
+import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import java.math.BigDecimal;
@@ -20,7 +19,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +38,7 @@ public final class JsonPathSteps {
     boolean take(Object item);
   }
 
+  private final Node root;
   private final Object document;
   private final Map<?, ?> variables;
   private final boolean lax;
@@ -51,27 +50,48 @@ public final class JsonPathSteps {
   public JsonPathSteps(
       JsonPath path, Object document, Map<?, ?> variables, EvaluationContext context) {
     this.context = context;
+    this.root = path.root();
     this.document = document;
     this.variables = variables;
     this.lax = !path.strict();
     this.lenient = lax;
   }
 
-  /// Passes on the items that the path selects, one by one, so the consumer keeps those that came
-  /// before an error. A condition gives one item: its truth value, or JSON's null.
-  public void forEach(Node node, Consumer<Object> consumer) {
-    visit(
-        node,
-        document,
-        null,
-        item -> {
-          consumer.accept(item);
-          return true;
-        });
+  /// Follows the path through stored bytes, which it parses only as far as it needs them.
+  public JsonPathSteps(JsonPath path, JsonbReader reader, int root, EvaluationContext context) {
+    this(path, reader.parseLazily(root), Map.of(), context);
   }
 
-  public boolean exists(Node node) {
-    return exists(node, document, null);
+  /// The items that the path selects. A condition gives one: its truth value, or JSON's null. A
+  /// silenced error ends the search, and the items before it are the result.
+  public List<Object> found(boolean silent) {
+    List<Object> found = new ArrayList<>();
+    run(() -> visit(root, document, null, found::add), silent);
+    return found;
+  }
+
+  /// `jsonb_path_exists`.
+  public @Nullable Boolean exists(boolean silent) {
+    return run(() -> exists(root, document, null), silent);
+  }
+
+  private static @Nullable Boolean run(Supplier<Boolean> search, boolean silent) {
+    return silent ? silently(search) : search.get();
+  }
+
+  /// `jsonb_path_match`.
+  public @Nullable Boolean match(boolean silent) {
+    List<Object> items = found(silent);
+    if (items.size() == 1 && items.getFirst() instanceof Boolean truth) {
+      return truth;
+    }
+    if (items.size() == 1 && items.getFirst() instanceof JsonText.Null) {
+      return null;
+    }
+    if (silent) {
+      return null;
+    }
+    throw new SqlException(SINGLETON_REQUIRED, "single boolean result is expected");
   }
 
   /// A lax path ends at its first item. A strict one must also be free of errors behind it.
@@ -291,7 +311,7 @@ public final class JsonPathSteps {
 
   private Sink applying(String method, Sink sink) {
     return switch (method) {
-      case "type" -> item -> sink.take(JsonFunctions.typeName(item));
+      case "type" -> item -> sink.take(JsonText.typeName(item));
       case "size" -> item -> size(item, sink);
       case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
       default -> unwrapping(item -> sink.take(numericMethod(item, method)));
@@ -333,7 +353,7 @@ public final class JsonPathSteps {
   private static Numeric asDouble(Object item) {
     String text = item instanceof String string ? string : numeric(item, "double").toString();
     try {
-      double value = (Double) TextParser.parse(text, SqlType.FLOAT8, EvaluationContext.NONE);
+      double value = NumberText.parseFloating(text, TypeKind.FLOAT8);
       if (Double.isFinite(value)) {
         return item instanceof Numeric number ? number : Numeric.of(value, 15);
       }
@@ -429,7 +449,7 @@ public final class JsonPathSteps {
   }
 
   /// Returns null after an error that the document causes, which makes a condition unknown.
-  public static <T> @Nullable T silently(Supplier<T> search) {
+  private static <T> @Nullable T silently(Supplier<T> search) {
     try {
       return search.get();
     } catch (SqlException e) {
@@ -490,8 +510,7 @@ public final class JsonPathSteps {
     Integer order =
         switch (left) {
           case Numeric number when right instanceof Numeric other -> number.compareTo(other);
-          case String text when right instanceof String other ->
-              Comparisons.compareText(text, other);
+          case String text when right instanceof String other -> Texts.compareText(text, other);
           case Boolean truth when right instanceof Boolean other -> truth.compareTo(other);
           default -> null;
         };

@@ -2,11 +2,11 @@ package io.massifdb.expression.json;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.Surrogates;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -210,7 +211,7 @@ public final class JsonText {
       at = start;
       throw invalid();
     }
-    return TextParser.parseNumeric(number);
+    return NumberText.parseNumeric(number);
   }
 
   private void skipDigits() {
@@ -364,5 +365,25 @@ public final class JsonText {
       at = end;
     }
     return text.toString();
+  }
+
+  public static String typeName(Object value) {
+    return switch (value) {
+      case Map<?, ?> _ -> "object";
+      case List<?> _ -> "array";
+      case String _ -> "string";
+      case Numeric _ -> "number";
+      case Boolean _ -> "boolean";
+      default -> "null";
+    };
+  }
+
+  public static Map<String, Object> copy(Map<?, ?> object) {
+    Map<String, Object> copy = newObject();
+    for (Map.Entry<?, ?> entry : object.entrySet()) {
+      LongLoop.turn(copy.size());
+      copy.put((String) entry.getKey(), Objects.requireNonNull(entry.getValue()));
+    }
+    return copy;
   }
 }

@@ -1,8 +1,7 @@
 package io.massifdb.expression.json;
 
-import io.massifdb.expression.datatype.TextParser;
-import io.massifdb.expression.function.json.JsonFunctions;
 import io.massifdb.expression.memory.Headroom;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.kvapi.admission.Work;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the parts of jsonb values in their stored bytes, without parsing the rest or allocating.
@@ -38,6 +38,8 @@ public final class JsonbReader {
 
   /// A one in each byte of a word.
   private static final long ONES = 0x0101010101010101L;
+
+  private static final Pattern INDEX = Pattern.compile("[-+]?\\d{1,9}");
 
   private final byte[] data;
 
@@ -65,6 +67,11 @@ public final class JsonbReader {
     StringBuilder quoted = new StringBuilder();
     JsonText.quote(quoted, text);
     return quoted.toString().getBytes(StandardCharsets.UTF_8);
+  }
+
+  /// A step of a path as the place in an array; null if it is no number.
+  public static @Nullable Integer index(String step) {
+    return INDEX.matcher(step).matches() ? Integer.valueOf(step) : null;
   }
 
   public boolean isObject(int value) {
@@ -314,7 +321,7 @@ public final class JsonbReader {
     }
     boolean isNumber = data[value] == '-' || (data[value] >= '0' && data[value] <= '9');
     String json = text(value, end);
-    return isNumber ? TextParser.parseNumeric(json) : JsonText.parse(json);
+    return isNumber ? NumberText.parseNumeric(json) : JsonText.parse(json);
   }
 
   private String text(int from, int to) {
@@ -324,7 +331,7 @@ public final class JsonbReader {
 
   /// As [#parse], but an object parses a field only when somebody asks for it. The result is valid
   /// until the next [#open].
-  public Object parseLazily(int value) {
+  Object parseLazily(int value) {
     if (!isArray(value)) {
       return isObject(value) ? new LazyObject(value) : parse(value);
     }
@@ -380,7 +387,7 @@ public final class JsonbReader {
     @Override
     public Set<Entry<String, Object>> entrySet() {
       if (whole == null) {
-        whole = JsonFunctions.copy((Map<?, ?>) parse(object));
+        whole = JsonText.copy((Map<?, ?>) parse(object));
       }
       return whole.entrySet();
     }

@@ -8,7 +8,7 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowColumn;
 import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.tree.Expression;
@@ -213,8 +213,7 @@ public record ScanProgram(
   /// Conversions of timestamptz depend on the session's time zone, those of `reg*` on the
   /// catalogue.
   private static boolean isSessionFree(SqlType type) {
-    DataType own = type.kind().dataType();
-    return (own == null || !own.hasStyledText())
+    return !DataTypes.of(type.kind()).hasStyledText()
         && !type.kind().isRegistered()
         && type.kind() != TypeKind.TIMESTAMPTZ
         && type.kind() != TypeKind.RECORD

@@ -33,7 +33,7 @@ public final class RegexSearch {
 
   private RegexSearch(
       String text, RegularExpressions.Compiled compiled, EvaluationContext context) {
-    this.text = new SearchedText(text, context);
+    this.text = new SearchedText(text, context::checkCancelled);
     this.matcher = compiled.pattern().matcher(this.text);
     this.matcher.useTransparentBounds(true).useAnchoringBounds(false);
     this.refersBack = compiled.refersBack();

@@ -69,7 +69,9 @@ public final class DerivedFunctions {
                 Kind.SCALAR,
                 false,
                 function.flags(),
-                function.implementation()));
+                function.implementation(),
+                Function.Origin.BUILT_IN,
+                function.feature()));
       }
       switch (function.implementation()) {
         case SetReturning rows -> derived.add(asArray(function, rows));
@@ -102,7 +104,8 @@ public final class DerivedFunctions {
         function.variadic(),
         function.flags(),
         collect,
-        function.origin());
+        function.origin(),
+        function.feature());
   }
 
   private static Function overArray(Function function, Scalar scalar) {
@@ -138,6 +141,7 @@ public final class DerivedFunctions {
         false,
         function.flags(),
         spread,
-        function.origin());
+        function.origin(),
+        function.feature());
   }
 }

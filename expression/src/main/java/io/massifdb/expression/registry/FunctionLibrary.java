@@ -50,11 +50,11 @@ import io.massifdb.expression.function.system.NotificationFunctions;
 import io.massifdb.expression.function.system.SessionFunctions;
 import io.massifdb.expression.function.system.TypeMeasures;
 import io.massifdb.expression.function.trigram.TrigramFunctions;
-import io.massifdb.expression.search.Unaccent;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,7 +102,7 @@ public final class FunctionLibrary {
     SetFunctions.register(registry);
     EnumFunctions.register(registry);
     AggregateFunctions.register(registry);
-    registry.flagFollowing(Function.Flag.NEEDS_APPLICATION_TYPES);
+    registry.since(FormatFeature.APPLICATION_TYPES);
     PartitionHash.register(registry);
     ComparisonFunctions.registerDataTypes(registry);
     BitFunctions.register(registry);
@@ -115,7 +115,7 @@ public final class FunctionLibrary {
     registry.extension(Extension.CITEXT, CitextFunctions::register);
     SearchFunctions.register(registry);
     registry.extension(Extension.PG_TRGM, TrigramFunctions::register);
-    registry.extension(Extension.UNACCENT, Unaccent::register);
+    registry.extension(Extension.UNACCENT, SearchFunctions::registerUnaccent);
     registry.extension(Extension.HSTORE, HstoreFunctions::register);
     registry.extension(Extension.LTREE, LtreeFunctions::register);
     registry.extension(Extension.PGCRYPTO, CryptoFunctions::register);
@@ -149,6 +149,11 @@ public final class FunctionLibrary {
     return setReturning + DerivedFunctions.ROWS;
   }
 
+  /// The function that gives the set of a routine as an array.
+  public static Function asArray(Function set) {
+    return DerivedFunctions.asArray(set, (Function.SetReturning) set.implementation());
+  }
+
   /// The name of the function that takes the arguments behind VARIADIC as an array.
   public static String overArray(String variadic) {
     return variadic + DerivedFunctions.VARIADIC;
@@ -177,7 +182,7 @@ public final class FunctionLibrary {
   /// Chooses the entry for a call. Null when none fits; an ambiguous call throws 42725.
   public static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
     return Derivation.isNeeded(arguments)
-        ? Derivation.resolve(name, arguments)
+        ? Resolutions.collated(name, arguments)
         : Resolutions.of(name, arguments);
   }
 

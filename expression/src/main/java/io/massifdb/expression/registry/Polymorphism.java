@@ -1,7 +1,11 @@
 package io.massifdb.expression.registry;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.CommonType;
 import io.massifdb.expression.datatype.range.RangeType;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -139,5 +143,26 @@ public record Polymorphism(
       case ANYCOMPATIBLEARRAY -> SqlType.array(compatible == null ? SqlType.TEXT : compatible);
       default -> declared;
     };
+  }
+
+  /// What a type of a routine's signature is in a call with these types for its inputs.
+  public static SqlType instantiated(SqlType type, List<SqlType> declared, List<SqlType> actual) {
+    if (type.user() instanceof RowType row && !row.isNamed()) {
+      return SqlType.row(
+          RowType.of(
+              Each.map(
+                  row.fields(),
+                  it -> new RowType.Field(it.name(), instantiated(it.type(), declared, actual)))));
+    }
+    if (!type.kind().isPolymorphic()) {
+      return type;
+    }
+    Polymorphism polymorphism = of(declared, actual);
+    SqlType result = polymorphism == null ? null : polymorphism.result(type);
+    if (result == null) {
+      throw new SqlException(
+          SqlState.DATATYPE_MISMATCH, "could not determine polymorphic type " + type.displayName());
+    }
+    return result;
   }
 }

@@ -1,14 +1,20 @@
 package io.massifdb.expression.registry;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.UserCasts;
+import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers what [FunctionResolver] chose: `=` has dozens of candidates, and each call in a
@@ -20,6 +26,29 @@ final class Resolutions {
 
   private static final int ARGUMENTS_MAX = 4;
   private static final Map<Call, ResolvedFunction> KNOWN = new ConcurrentHashMap<>();
+
+  /// What cannot be computed without knowing the collation.
+  private static final Set<String> DEPENDENT =
+      Set.of(
+          "=",
+          "<>",
+          "<",
+          "<=",
+          ">",
+          ">=",
+          "lower",
+          "upper",
+          "initcap",
+          "greatest",
+          "least",
+          "nullif",
+          "~~*",
+          "!~~*");
+
+  /// What looks for parts of a string, which a nondeterministic collation does not define.
+  private static final Pattern SEARCHING =
+      Pattern.compile(
+          "!?~~?\\*?|\\^@|like|similar_to|regexp_.*|strpos|position|replace|split_part|starts_with|string_to_(array|table)");
 
   private record Call(String name, List<SqlType> arguments) {}
 
@@ -70,5 +99,44 @@ final class Resolutions {
       }
     }
     return arguments.size() <= ARGUMENTS_MAX && !UserCasts.areInForce();
+  }
+
+  /// Resolves a call as if there were no collations; then all strings in it get the call's.
+  static @Nullable ResolvedFunction collated(String name, List<SqlType> arguments) {
+    Collation stated = Derivation.of(arguments, DEPENDENT.contains(name));
+    Collation collation =
+        stated == null || stated.isByCodePoints() ? null : stated.withExplicit(false);
+    ResolvedFunction plain =
+        FunctionLibrary.resolve(
+            name,
+            Each.map(
+                arguments,
+                type ->
+                    collation != null && type.kind() == TypeKind.NAME
+                        ? SqlType.TEXT
+                        : type.withCollation(null)));
+    if (plain == null || collation == null) {
+      return plain;
+    }
+    requireSearchable(plain.function(), collation);
+    return new ResolvedFunction(
+        plain.function(),
+        Each.map(plain.arguments(), type -> Derivation.apply(collation, type)),
+        Derivation.apply(collation, plain.result()));
+  }
+
+  private static void requireSearchable(Function function, Collation collation) {
+    String name = function.name();
+    if (!collation.deterministic() && SEARCHING.matcher(name).matches()) {
+      String what =
+          name.contains("~~")
+              ? (name.endsWith("*") ? "ILIKE" : "LIKE")
+              : name.contains("~") || name.startsWith("regexp")
+                  ? "regular expressions"
+                  : "substring searches";
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "nondeterministic collations are not supported for " + what);
+    }
   }
 }

@@ -2,7 +2,7 @@ package io.massifdb.expression.search;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.expression.function.string.StringFunctions;
+import io.massifdb.expression.text.Texts;
 import org.jspecify.annotations.Nullable;
 
 /// Turns a token into a lexeme.
@@ -14,11 +14,6 @@ public sealed interface Dictionary {
   /// The lexeme; empty for a stop word, null for a token that the dictionary does not know.
   @Nullable String lexize(String token);
 
-  /// Letter by letter, as PostgreSQL does it.
-  static String lowerCase(String text) {
-    return StringFunctions.lower(text);
-  }
-
   /// Takes a token in small letters.
   ///
   /// @param stopWords the language whose list it has; empty for none
@@ -26,7 +21,7 @@ public sealed interface Dictionary {
   record Simple(long oid, String name, String stopWords, boolean accepts) implements Dictionary {
     @Override
     public @Nullable String lexize(String token) {
-      String word = lowerCase(token);
+      String word = Texts.lower(token);
       return StopWords.of(stopWords).contains(word) ? "" : accepts ? word : null;
     }
   }
@@ -53,7 +48,7 @@ public sealed interface Dictionary {
 
     @Override
     public String lexize(String token) {
-      String word = lowerCase(token);
+      String word = Texts.lower(token);
       if (StopWords.of(stopWords).contains(word)) {
         return "";
       }

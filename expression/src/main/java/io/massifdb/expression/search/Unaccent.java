@@ -1,16 +1,9 @@
 package io.massifdb.expression.search;
 
-import static io.massifdb.expression.function.Arguments.integer;
-import static io.massifdb.expression.function.Arguments.text;
-
 import com.ibm.icu.text.Transliterator;
-import io.massifdb.expression.call.Function.Flag;
-import io.massifdb.expression.datatype.search.Configurations;
-import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.LongLoop;
 import java.text.Normalizer;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The extension `unaccent`: letters without their marks, by Unicode's decompositions, and ICU's
@@ -27,19 +20,7 @@ public final class Unaccent {
 
   private Unaccent() {}
 
-  public static void register(FunctionRegistry registry) {
-    registry.strict("unaccent(text) text", (a, _) -> of(text(a, 0))).with(Flag.STABLE);
-    registry
-        .strict(
-            "unaccent(regdictionary,text) text",
-            (a, site) ->
-                Objects.requireNonNullElse(
-                    Configurations.dictionary(integer(a, 0), site.context()).lexize(text(a, 1)),
-                    text(a, 1)))
-        .with(Flag.STABLE);
-  }
-
-  static String of(String text) {
+  public static String of(String text) {
     StringBuilder plain = new StringBuilder(text.length());
     LongLoop loop = new LongLoop();
     text.codePoints()

@@ -2,7 +2,7 @@ package io.massifdb.expression.text;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.kvapi.admission.Work;
 
 /// A text that counts how often it is looked at. A matcher that backtracks can take for ever, and
 /// there is no other way into it.
@@ -15,23 +15,23 @@ public final class SearchedText implements CharSequence {
   private static final int SHORT_LENGTH = 256;
 
   private final String text;
-  private final EvaluationContext context;
+  private final Runnable checkCancelled;
   private long looks;
 
-  public SearchedText(String text, EvaluationContext context) {
+  public SearchedText(String text, Runnable checkCancelled) {
     this.text = text;
-    this.context = context;
+    this.checkCancelled = checkCancelled;
   }
 
   /// Returns the text to give to a matcher, so that a search through a long one can be cancelled.
   public static CharSequence of(String text) {
-    return text.length() < SHORT_LENGTH ? text : new SearchedText(text, EvaluationContext.NONE);
+    return text.length() < SHORT_LENGTH ? text : new SearchedText(text, Work::checkpoint);
   }
 
   @Override
   public char charAt(int index) {
     if (++looks % LOOKS_BETWEEN_CHECKS == 0) {
-      context.checkCancelled();
+      checkCancelled.run();
       if (looks >= LOOKS_MAX) {
         throw new SqlException(
             SqlState.INVALID_REGULAR_EXPRESSION, "regular expression is too complex");

@@ -1,9 +1,7 @@
 package io.massifdb.expression.tree;
 
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.codec.ExpressionCodec;
-import io.massifdb.expression.eval.Evaluator;
-import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +14,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// `And`, `Or`, `CaseWhen` and `Coalesce` evaluate an operand only for the rows that earlier
 /// operands left undecided.
-public sealed interface Expression {
+public sealed interface Expression extends DomainType.Condition {
   SqlType type();
+
+  /// The condition of a domain's check.
+  static Expression of(DomainType.Check check) {
+    return (Expression) check.condition();
+  }
 
   /// Column of the input batch.
   record Column(int index, SqlType type) implements Expression {}

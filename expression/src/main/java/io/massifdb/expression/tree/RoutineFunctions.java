@@ -1,18 +1,13 @@
 package io.massifdb.expression.tree;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.registry.DerivedFunctions;
-import io.massifdb.expression.registry.FunctionResolver;
-import io.massifdb.expression.registry.Polymorphism;
-import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +50,8 @@ public final class RoutineFunctions {
         false,
         flags,
         code,
-        new Function.Origin.Routine(id, name));
+        new Function.Origin.Routine(id, name),
+        FormatFeature.BASE);
   }
 
   private static RoutinePort port(Function.CallSite site, Set<Flag> flags) {
@@ -93,11 +89,6 @@ public final class RoutineFunctions {
     return of(id, name, Function.Kind.SCALAR, SqlType.UNKNOWN, Set.of(Flag.STABLE));
   }
 
-  /// The function that gives the set of a routine as an array.
-  public static Function asArray(Function set) {
-    return DerivedFunctions.asArray(set, (Function.SetReturning) set.implementation());
-  }
-
   /// Whether a conversion to the type calls a routine, in the condition of a domain.
   public static boolean areCalledBy(SqlType type) {
     if (type.user() == null) {
@@ -106,7 +97,8 @@ public final class RoutineFunctions {
     DomainType domain = type.domain();
     RowType row = type.row();
     return domain != null
-        ? areCalledBy(domain.base()) || Each.any(domain.checks(), it -> areCalledBy(it.condition()))
+        ? areCalledBy(domain.base())
+            || Each.any(domain.checks(), it -> areCalledBy(Expression.of(it)))
         : row != null
             ? Each.any(row.types(), RoutineFunctions::areCalledBy)
             : type.isArray() && areCalledBy(type.elementWithDomain());
@@ -115,31 +107,5 @@ public final class RoutineFunctions {
   public static boolean areCalledBy(Expression expression) {
     return (expression instanceof Expression.Call call && idOf(call.function()) != 0)
         || Each.any(expression.children(), RoutineFunctions::areCalledBy);
-  }
-
-  /// Chooses among candidates as among the entries of the library. Null when none fits.
-  public static @Nullable ResolvedFunction choose(List<Function> candidates, List<SqlType> actual) {
-    return FunctionResolver.resolve(candidates, actual);
-  }
-
-  /// What a type of a routine's signature is in a call with these types for its inputs.
-  public static SqlType instantiated(SqlType type, List<SqlType> declared, List<SqlType> actual) {
-    if (type.user() instanceof RowType row && !row.isNamed()) {
-      return SqlType.row(
-          RowType.of(
-              Each.map(
-                  row.fields(),
-                  it -> new RowType.Field(it.name(), instantiated(it.type(), declared, actual)))));
-    }
-    if (!type.kind().isPolymorphic()) {
-      return type;
-    }
-    Polymorphism polymorphism = Polymorphism.of(declared, actual);
-    SqlType result = polymorphism == null ? null : polymorphism.result(type);
-    if (result == null) {
-      throw new SqlException(
-          SqlState.DATATYPE_MISMATCH, "could not determine polymorphic type " + type.displayName());
-    }
-    return result;
   }
 }

@@ -3,7 +3,6 @@ package io.massifdb.expression.type;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.tree.Expression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +31,11 @@ public record DomainType(
   ///
   /// @param sql its text, in which the value is called VALUE
   /// @param condition over a row of which the value is the only column
-  public record Check(String name, String sql, Expression condition) {}
+  public record Check(String name, String sql, Condition condition) {}
+
+  /// An `Expression`, which `Expression.of` gives back. This package cannot name that type, because
+  /// expressions have types.
+  public interface Condition {}
 
   public DomainType {
     checks = List.copyOf(checks);

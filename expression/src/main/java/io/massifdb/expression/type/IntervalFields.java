@@ -1,7 +1,5 @@
 package io.massifdb.expression.type;
 
-import io.massifdb.expression.value.DateTimes;
-import io.massifdb.expression.value.Interval;
 import java.util.List;
 
 /// The fields behind INTERVAL (`DAY TO SECOND`), as a set of bits; the bits are those of
@@ -67,22 +65,6 @@ public final class IntervalFields {
   /// Whether `5:10` means minutes and seconds, not hours and minutes.
   public static boolean isMinuteToSecond(int fields) {
     return fields == (MINUTE | SECOND);
-  }
-
-  /// The interval without what is finer than the finest field.
-  public static Interval cut(Interval interval, int fields) {
-    return switch (finest(fields)) {
-      case "year" -> new Interval(interval.months() / 12 * 12, 0, 0);
-      case "month" -> new Interval(interval.months(), 0, 0);
-      case "day" -> new Interval(interval.months(), interval.days(), 0);
-      case "hour" -> cut(interval, DateTimes.MICROS_PER_HOUR);
-      case "minute" -> cut(interval, DateTimes.MICROS_PER_MINUTE);
-      default -> interval;
-    };
-  }
-
-  private static Interval cut(Interval interval, long unit) {
-    return new Interval(interval.months(), interval.days(), interval.micros() / unit * unit);
   }
 
   private static int coarsest(int fields) {

@@ -1,13 +1,6 @@
 package io.massifdb.expression.type;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.datatype.Casts;
-import io.massifdb.expression.eval.DomainChecks;
-import io.massifdb.expression.value.RecordValue;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The fields of a row: those of a composite type or of a table, or of a row that no type
 /// describes, as `ROW(a, b)` or the columns that a query names for a function. A value is a
@@ -65,29 +58,5 @@ public record RowType(int oid, int arrayOid, String name, List<Field> fields) im
 
   public RowType withName(String newName) {
     return new RowType(oid, arrayOid, newName, fields);
-  }
-
-  /// The row, if its fields meet the conditions of their domains. For what comes from outside: no
-  /// conversion looks at a value that has the type already.
-  public RecordValue checked(RecordValue row, EvaluationContext context) {
-    DomainChecks.ofParts(SqlType.row(this)).check(row, context);
-    return row;
-  }
-
-  /// The row with its fields converted to those of this type; 42846 when their numbers differ.
-  public RecordValue convert(RecordValue row, boolean explicit, EvaluationContext context) {
-    if (row.types().size() != fields.size()) {
-      throw new SqlException(
-          SqlState.CANNOT_COERCE,
-          "cannot cast type record to " + name,
-          "Input has too " + (row.types().size() < fields.size() ? "few" : "many") + " columns.",
-          null);
-    }
-    @Nullable Object[] values = new @Nullable Object[fields.size()];
-    for (int i = 0; i < values.length; i++) {
-      Object value = row.values().get(i);
-      values[i] = Casts.cast(value, row.types().get(i), fields.get(i).type(), explicit, context);
-    }
-    return new RecordValue(types(), java.util.Arrays.asList(values));
   }
 }

@@ -1,10 +1,9 @@
 package io.massifdb.expression.type;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.DataType;
-import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -360,6 +359,13 @@ public record SqlType(
     return element != null ? element.displayName() + "[]" : kind.sqlName();
   }
 
+  /// The 22P02 of a text that is no value of this type.
+  public SqlException invalidInput(String text) {
+    return new SqlException(
+        SqlState.INVALID_TEXT_REPRESENTATION,
+        "invalid input syntax for type " + displayName() + ": \"" + text + "\"");
+  }
+
   public boolean isArray() {
     return element != null;
   }
@@ -397,24 +403,6 @@ public record SqlType(
     List<SqlType> parts =
         row != null ? row.types() : isArray() ? List.of(elementWithDomain()) : List.of();
     return Each.any(parts, part -> part.domain() != null || part.hasDomainParts());
-  }
-
-  /// Null when values are ordered and equal as their datums are.
-  public @Nullable KeyOrder keyOrder() {
-    if (stated != null && !stated.isByCodePoints()) {
-      return stated.order(kind == TypeKind.CHAR);
-    }
-    DataType own = range() == null ? kind.dataType() : RangeType.of(this);
-    return own == null ? null : own.order();
-  }
-
-  /// Whether it has a [#keyOrder], or its elements or fields have.
-  public boolean hasKeyOrder() {
-    if (element != null) {
-      return element.hasKeyOrder();
-    }
-    RowType row = row();
-    return row != null ? Each.any(row.types(), SqlType::hasKeyOrder) : keyOrder() != null;
   }
 
   /// The feature that a node needs to know the type and all its parts.

@@ -1,145 +1,117 @@
 package io.massifdb.expression.type;
 
-import static io.massifdb.expression.type.TypeKind.Representation.BYTES;
-import static io.massifdb.expression.type.TypeKind.Representation.DOUBLE;
-import static io.massifdb.expression.type.TypeKind.Representation.LONG;
-import static io.massifdb.expression.type.TypeKind.Representation.OBJECT;
+import static io.massifdb.kvapi.FormatFeature.APPLICATION_TYPES;
+import static io.massifdb.kvapi.FormatFeature.BASE;
 
-import io.massifdb.expression.datatype.DataType;
-import io.massifdb.expression.datatype.DataType.Datum;
-import io.massifdb.expression.datatype.bit.BitType;
-import io.massifdb.expression.datatype.citext.CitextType;
-import io.massifdb.expression.datatype.geometry.ShapeType;
-import io.massifdb.expression.datatype.hstore.HstoreType;
-import io.massifdb.expression.datatype.ltree.LtreeType;
-import io.massifdb.expression.datatype.money.MoneyType;
-import io.massifdb.expression.datatype.network.Macaddr8Type;
-import io.massifdb.expression.datatype.range.DefinedRanges;
-import io.massifdb.expression.datatype.range.RangeType;
-import io.massifdb.expression.datatype.scalar.CursorNameType;
-import io.massifdb.expression.datatype.search.TsQueryType;
-import io.massifdb.expression.datatype.search.TsVectorType;
-import io.massifdb.expression.datatype.xml.XmlType;
-import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.FormatFeature;
-import java.util.UUID;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// The types of PostgreSQL that MassifDB knows, with what `pg_type` says about them: identifiers,
 /// names, category (the letter of `typcategory`), whether the type is preferred in its category,
-/// and the width (`typlen`). The representation says which [Vector] and which Java class hold a
-/// value.
-@SuppressWarnings("ImmutableEnumChecker") // a DataType has no state
+/// and the width (`typlen`). All that a type does with its values is in its `DataType`.
 public enum TypeKind {
-  BOOLEAN(16, 1000, "bool", "boolean", 'B', true, 1, LONG),
-  INT2(21, 1005, "int2", "smallint", 'N', false, 2, LONG),
-  INT4(23, 1007, "int4", "integer", 'N', false, 4, LONG),
-  INT8(20, 1016, "int8", "bigint", 'N', false, 8, LONG),
-  NUMERIC(1700, 1231, "numeric", "numeric", 'N', false, -1, OBJECT),
-  FLOAT4(700, 1021, "float4", "real", 'N', false, 4, DOUBLE),
-  FLOAT8(701, 1022, "float8", "double precision", 'N', true, 8, DOUBLE),
-  TEXT(25, 1009, "text", "text", 'S', true, -1, BYTES),
-  VARCHAR(1043, 1015, "varchar", "character varying", 'S', false, -1, BYTES),
-  CHAR(1042, 1014, "bpchar", "character", 'S', false, -1, BYTES),
-  NAME(19, 1003, "name", "name", 'S', false, 64, BYTES),
-  INTERNAL_CHAR(18, 1002, "char", "\"char\"", 'Z', false, 1, BYTES),
-  BYTEA(17, 1001, "bytea", "bytea", 'U', false, -1, BYTES),
-  DATE(1082, 1182, "date", "date", 'D', false, 4, LONG),
-  TIME(1083, 1183, "time", "time without time zone", 'D', false, 8, LONG),
-  TIMETZ(1266, 1270, "timetz", "time with time zone", 'D', false, 12, LONG),
-  TIMESTAMP(1114, 1115, "timestamp", "timestamp without time zone", 'D', false, 8, LONG),
-  TIMESTAMPTZ(1184, 1185, "timestamptz", "timestamp with time zone", 'D', true, 8, LONG),
-  INTERVAL(1186, 1187, "interval", "interval", 'T', true, 16, OBJECT),
-  INET(869, 1041, "inet", "inet", 'I', true, -1, BYTES),
-  CIDR(650, 651, "cidr", "cidr", 'I', false, -1, BYTES),
-  MACADDR(829, 1040, "macaddr", "macaddr", 'U', false, 6, BYTES),
-  PG_LSN(3220, 3221, "pg_lsn", "pg_lsn", 'U', false, 8, BYTES),
-  UUID(2950, 2951, "uuid", "uuid", 'U', false, 16, BYTES),
-  OID(26, 1028, "oid", "oid", 'N', true, 4, LONG),
-  XID(28, 1011, "xid", "xid", 'U', false, 4, LONG),
-  REGPROC(24, 1008, "regproc", "regproc", 'N', false, 4, LONG),
-  REGPROCEDURE(2202, 2207, "regprocedure", "regprocedure", 'N', false, 4, LONG),
-  REGOPER(2203, 2208, "regoper", "regoper", 'N', false, 4, LONG),
-  REGOPERATOR(2204, 2209, "regoperator", "regoperator", 'N', false, 4, LONG),
-  REGCOLLATION(4191, 4192, "regcollation", "regcollation", 'N', false, 4, LONG),
-  REGCONFIG(3734, 3735, "regconfig", "regconfig", 'N', false, 4, LONG),
-  REGDICTIONARY(3769, 3770, "regdictionary", "regdictionary", 'N', false, 4, LONG),
-  REGCLASS(2205, 2210, "regclass", "regclass", 'N', false, 4, LONG),
-  REGTYPE(2206, 2211, "regtype", "regtype", 'N', false, 4, LONG),
-  REGROLE(4096, 4097, "regrole", "regrole", 'N', false, 4, LONG),
-  REGNAMESPACE(4089, 4090, "regnamespace", "regnamespace", 'N', false, 4, LONG),
-  JSON(114, 199, "json", "json", 'U', false, -1, BYTES),
-  JSONB(3802, 3807, "jsonb", "jsonb", 'U', false, -1, BYTES),
-  JSONPATH(4072, 4073, "jsonpath", "jsonpath", 'U', false, -1, BYTES),
-  PG_NODE_TREE(194, 0, "pg_node_tree", "pg_node_tree", 'Z', false, -1, BYTES),
-  ACLITEM(1033, 1034, "aclitem", "aclitem", 'U', false, 12, BYTES),
-  BIT(1560, 1561, "bit", 'V', -1, BitType::new),
-  VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, BitType::new),
-  MACADDR8(774, 775, "macaddr8", 'U', 8, Macaddr8Type::new),
-  XML(142, 143, "xml", 'U', -1, Datum.TEXT, XmlType::new),
-  MONEY(790, 791, "money", 'N', 8, Datum.LONG, MoneyType::new),
-  INT4RANGE(3904, 3905, "int4range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT4)),
-  INT8RANGE(3926, 3927, "int8range", 'R', -1, () -> RangeType.ofRanges(SqlType.INT8)),
-  NUMRANGE(3906, 3907, "numrange", 'R', -1, () -> RangeType.ofRanges(SqlType.NUMERIC)),
-  DATERANGE(3912, 3913, "daterange", 'R', -1, () -> RangeType.ofRanges(SqlType.DATE)),
-  TSRANGE(3908, 3909, "tsrange", 'R', -1, () -> RangeType.ofRanges(SqlType.TIMESTAMP)),
-  TSTZRANGE(3910, 3911, "tstzrange", 'R', -1, () -> RangeType.ofRanges(SqlType.TIMESTAMPTZ)),
-  INT4MULTIRANGE(
-      4451, 6150, "int4multirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.INT4)),
-  INT8MULTIRANGE(
-      4536, 6157, "int8multirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.INT8)),
-  NUMMULTIRANGE(
-      4532, 6151, "nummultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.NUMERIC)),
-  DATEMULTIRANGE(
-      4535, 6155, "datemultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.DATE)),
-  TSMULTIRANGE(
-      4533, 6152, "tsmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMP)),
-  TSTZMULTIRANGE(
-      4534, 6153, "tstzmultirange", 'R', -1, () -> RangeType.ofMultiranges(SqlType.TIMESTAMPTZ)),
+  BOOLEAN(16, 1000, "bool", "boolean", 'B', true, 1, Datum.BOOLEAN, BASE),
+  INT2(21, 1005, "int2", "smallint", 'N', false, 2, Datum.LONG, BASE),
+  INT4(23, 1007, "int4", "integer", 'N', false, 4, Datum.LONG, BASE),
+  INT8(20, 1016, "int8", "bigint", 'N', false, 8, Datum.LONG, BASE),
+  NUMERIC(1700, 1231, "numeric", 'N', -1, Datum.NUMERIC, BASE),
+  FLOAT4(700, 1021, "float4", "real", 'N', false, 4, Datum.DOUBLE, BASE),
+  FLOAT8(701, 1022, "float8", "double precision", 'N', true, 8, Datum.DOUBLE, BASE),
+  TEXT(25, 1009, "text", "text", 'S', true, -1, Datum.TEXT, BASE),
+  VARCHAR(1043, 1015, "varchar", "character varying", 'S', false, -1, Datum.TEXT, BASE),
+  CHAR(1042, 1014, "bpchar", "character", 'S', false, -1, Datum.TEXT, BASE),
+  NAME(19, 1003, "name", 'S', 64, Datum.TEXT, BASE),
+  INTERNAL_CHAR(18, 1002, "char", "\"char\"", 'Z', false, 1, Datum.TEXT, BASE),
+  BYTEA(17, 1001, "bytea", 'U', -1, Datum.BYTES, BASE),
+  DATE(1082, 1182, "date", 'D', 4, Datum.LONG, BASE),
+  TIME(1083, 1183, "time", "time without time zone", 'D', false, 8, Datum.LONG, BASE),
+  TIMETZ(1266, 1270, "timetz", "time with time zone", 'D', false, 12, Datum.LONG, BASE),
+  TIMESTAMP(
+      1114, 1115, "timestamp", "timestamp without time zone", 'D', false, 8, Datum.LONG, BASE),
+  TIMESTAMPTZ(
+      1184, 1185, "timestamptz", "timestamp with time zone", 'D', true, 8, Datum.LONG, BASE),
+  INTERVAL(1186, 1187, "interval", "interval", 'T', true, 16, Datum.INTERVAL, BASE),
+  INET(869, 1041, "inet", "inet", 'I', true, -1, Datum.BYTES, BASE),
+  CIDR(650, 651, "cidr", 'I', -1, Datum.BYTES, BASE),
+  MACADDR(829, 1040, "macaddr", 'U', 6, Datum.BYTES, BASE),
+  PG_LSN(3220, 3221, "pg_lsn", 'U', 8, Datum.BYTES, BASE),
+  UUID(2950, 2951, "uuid", 'U', 16, Datum.UUID, BASE),
+  OID(26, 1028, "oid", "oid", 'N', true, 4, Datum.LONG, BASE),
+  XID(28, 1011, "xid", 'U', 4, Datum.LONG, BASE),
+  REGPROC(24, 1008, "regproc", 'N', 4, Datum.LONG, BASE),
+  REGPROCEDURE(2202, 2207, "regprocedure", 'N', 4, Datum.LONG, BASE),
+  REGOPER(2203, 2208, "regoper", 'N', 4, Datum.LONG, BASE),
+  REGOPERATOR(2204, 2209, "regoperator", 'N', 4, Datum.LONG, BASE),
+  REGCOLLATION(4191, 4192, "regcollation", 'N', 4, Datum.LONG, BASE),
+  REGCONFIG(3734, 3735, "regconfig", 'N', 4, Datum.LONG, APPLICATION_TYPES),
+  REGDICTIONARY(3769, 3770, "regdictionary", 'N', 4, Datum.LONG, APPLICATION_TYPES),
+  REGCLASS(2205, 2210, "regclass", 'N', 4, Datum.LONG, BASE),
+  REGTYPE(2206, 2211, "regtype", 'N', 4, Datum.LONG, BASE),
+  REGROLE(4096, 4097, "regrole", 'N', 4, Datum.LONG, BASE),
+  REGNAMESPACE(4089, 4090, "regnamespace", 'N', 4, Datum.LONG, BASE),
+  JSON(114, 199, "json", 'U', -1, Datum.TEXT, BASE),
+  JSONB(3802, 3807, "jsonb", 'U', -1, Datum.TEXT, BASE),
+  JSONPATH(4072, 4073, "jsonpath", 'U', -1, Datum.TEXT, BASE),
+  PG_NODE_TREE(194, 0, "pg_node_tree", 'Z', -1, Datum.TEXT, BASE),
+  ACLITEM(1033, 1034, "aclitem", 'U', 12, Datum.TEXT, BASE),
+  BIT(1560, 1561, "bit", 'V', -1, Datum.BYTES, APPLICATION_TYPES),
+  VARBIT(1562, 1563, "varbit", "bit varying", 'V', true, -1, Datum.BYTES, APPLICATION_TYPES),
+  MACADDR8(774, 775, "macaddr8", 'U', 8, Datum.BYTES, APPLICATION_TYPES),
+  XML(142, 143, "xml", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
+  MONEY(790, 791, "money", 'N', 8, Datum.LONG, APPLICATION_TYPES),
+  INT4RANGE(3904, 3905, "int4range", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  INT8RANGE(3926, 3927, "int8range", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  NUMRANGE(3906, 3907, "numrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  DATERANGE(3912, 3913, "daterange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  TSRANGE(3908, 3909, "tsrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  TSTZRANGE(3910, 3911, "tstzrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  INT4MULTIRANGE(4451, 6150, "int4multirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  INT8MULTIRANGE(4536, 6157, "int8multirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  NUMMULTIRANGE(4532, 6151, "nummultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  DATEMULTIRANGE(4535, 6155, "datemultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  TSMULTIRANGE(4533, 6152, "tsmultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  TSTZMULTIRANGE(4534, 6153, "tstzmultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
   /// A user's: which one, [SqlType#range] says.
-  RANGE(0, 0, "anyrange", 'R', -1, DefinedRanges::new),
-  MULTIRANGE(0, 0, "anymultirange", 'R', -1, DefinedRanges::new),
-  POINT(600, 1017, "point", 'G', 16, ShapeType::new),
-  LSEG(601, 1018, "lseg", 'G', 32, ShapeType::new),
-  PATH(602, 1019, "path", 'G', -1, ShapeType::new),
-  BOX(603, 1020, "box", 'G', 32, ShapeType::new),
-  POLYGON(604, 1027, "polygon", 'G', -1, ShapeType::new),
-  LINE(628, 629, "line", 'G', 24, ShapeType::new),
-  CIRCLE(718, 719, "circle", 'G', 24, ShapeType::new),
-  REFCURSOR(1790, 2201, "refcursor", 'U', -1, Datum.TEXT, CursorNameType::new),
-  CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, CitextType::new),
-  TSVECTOR(3614, 3643, "tsvector", 'U', -1, Datum.BYTES, TsVectorType::new),
-  TSQUERY(3615, 3645, "tsquery", 'U', -1, Datum.BYTES, TsQueryType::new),
-  HSTORE(8010, 8011, "hstore", 'U', -1, Datum.BYTES, HstoreType::new),
-  LTREE(8012, 8013, "ltree", 'U', -1, Datum.TEXT, LtreeType::ltree),
-  LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, LtreeType::lquery),
-  LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, LtreeType::ltxtquery),
-  ARRAY(0, 0, "anyarray", "anyarray", 'A', false, -1, OBJECT),
+  RANGE(0, 0, "anyrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  MULTIRANGE(0, 0, "anymultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
+  POINT(600, 1017, "point", 'G', 16, Datum.BYTES, APPLICATION_TYPES),
+  LSEG(601, 1018, "lseg", 'G', 32, Datum.BYTES, APPLICATION_TYPES),
+  PATH(602, 1019, "path", 'G', -1, Datum.BYTES, APPLICATION_TYPES),
+  BOX(603, 1020, "box", 'G', 32, Datum.BYTES, APPLICATION_TYPES),
+  POLYGON(604, 1027, "polygon", 'G', -1, Datum.BYTES, APPLICATION_TYPES),
+  LINE(628, 629, "line", 'G', 24, Datum.BYTES, APPLICATION_TYPES),
+  CIRCLE(718, 719, "circle", 'G', 24, Datum.BYTES, APPLICATION_TYPES),
+  REFCURSOR(1790, 2201, "refcursor", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
+  CITEXT(8000, 8001, "citext", 'S', -1, Datum.TEXT, APPLICATION_TYPES),
+  TSVECTOR(3614, 3643, "tsvector", 'U', -1, Datum.BYTES, APPLICATION_TYPES),
+  TSQUERY(3615, 3645, "tsquery", 'U', -1, Datum.BYTES, APPLICATION_TYPES),
+  HSTORE(8010, 8011, "hstore", 'U', -1, Datum.BYTES, APPLICATION_TYPES),
+  LTREE(8012, 8013, "ltree", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
+  LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
+  LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
+  ARRAY(0, 0, "anyarray", 'A', -1, Datum.ARRAY, BASE),
   /// A type of a user's: which one, [SqlType#labels] says.
-  ENUM(0, 0, "anyenum", "anyenum", 'E', false, 4, LONG),
+  ENUM(0, 0, "anyenum", 'E', 4, Datum.LONG, BASE),
   /// A name that is not looked up yet.
-  NAMED(0, 0, "unknown", "unknown", 'X', false, -2, BYTES),
-  INT2VECTOR(22, 1006, "int2vector", "int2vector", 'A', false, -1, OBJECT),
-  OIDVECTOR(30, 1013, "oidvector", "oidvector", 'A', false, -1, OBJECT),
-  RECORD(2249, 2287, "record", "record", 'P', false, -1, OBJECT),
-  UNKNOWN(705, 0, "unknown", "unknown", 'X', false, -2, BYTES),
-  CSTRING(2275, 1263, "cstring", "cstring", 'P', false, -2, BYTES),
-  VOID(2278, 0, "void", "void", 'P', false, 4, BYTES),
-  TRIGGER(2279, 0, "trigger", "trigger", 'P', false, 4, BYTES),
-  INTERNAL(2281, 0, "internal", "internal", 'P', false, 8, BYTES),
-  ANY(2276, 0, "any", "\"any\"", 'P', false, 4, OBJECT),
-  ANYELEMENT(2283, 0, "anyelement", "anyelement", 'P', false, 4, OBJECT),
-  ANYARRAY(2277, 0, "anyarray", "anyarray", 'P', false, -1, OBJECT),
-  ANYNONARRAY(2776, 0, "anynonarray", "anynonarray", 'P', false, 4, OBJECT),
-  ANYENUM(3500, 0, "anyenum", "anyenum", 'P', false, 4, LONG),
-  ANYRANGE(3831, 0, "anyrange", "anyrange", 'P', false, -1, BYTES),
-  ANYMULTIRANGE(4537, 0, "anymultirange", "anymultirange", 'P', false, -1, BYTES),
-  ANYCOMPATIBLERANGE(5080, 0, "anycompatiblerange", "anycompatiblerange", 'P', false, -1, BYTES),
-  ANYCOMPATIBLEMULTIRANGE(
-      4538, 0, "anycompatiblemultirange", "anycompatiblemultirange", 'P', false, -1, BYTES),
-  ANYCOMPATIBLE(5077, 0, "anycompatible", "anycompatible", 'P', false, 4, OBJECT),
-  ANYCOMPATIBLEARRAY(5078, 0, "anycompatiblearray", "anycompatiblearray", 'P', false, -1, OBJECT);
+  NAMED(0, 0, "unknown", 'X', -2, Datum.TEXT, BASE),
+  INT2VECTOR(22, 1006, "int2vector", 'A', -1, Datum.ARRAY, BASE),
+  OIDVECTOR(30, 1013, "oidvector", 'A', -1, Datum.ARRAY, BASE),
+  RECORD(2249, 2287, "record", 'P', -1, Datum.RECORD, BASE),
+  UNKNOWN(705, 0, "unknown", 'X', -2, Datum.TEXT, BASE),
+  CSTRING(2275, 1263, "cstring", 'P', -2, Datum.TEXT, BASE),
+  VOID(2278, 0, "void", 'P', 4, Datum.TEXT, BASE),
+  TRIGGER(2279, 0, "trigger", 'P', 4, Datum.TEXT, BASE),
+  INTERNAL(2281, 0, "internal", 'P', 8, Datum.TEXT, BASE),
+  ANY(2276, 0, "any", "\"any\"", 'P', false, 4, Datum.ANY, BASE),
+  ANYELEMENT(2283, 0, "anyelement", 'P', 4, Datum.ANY, BASE),
+  ANYARRAY(2277, 0, "anyarray", 'P', -1, Datum.ANY, BASE),
+  ANYNONARRAY(2776, 0, "anynonarray", 'P', 4, Datum.ANY, BASE),
+  ANYENUM(3500, 0, "anyenum", 'P', 4, Datum.LONG, BASE),
+  ANYRANGE(3831, 0, "anyrange", 'P', -1, Datum.TEXT, BASE),
+  ANYMULTIRANGE(4537, 0, "anymultirange", 'P', -1, Datum.TEXT, BASE),
+  ANYCOMPATIBLERANGE(5080, 0, "anycompatiblerange", 'P', -1, Datum.TEXT, BASE),
+  ANYCOMPATIBLEMULTIRANGE(4538, 0, "anycompatiblemultirange", 'P', -1, Datum.TEXT, BASE),
+  ANYCOMPATIBLE(5077, 0, "anycompatible", 'P', 4, Datum.ANY, BASE),
+  ANYCOMPATIBLEARRAY(5078, 0, "anycompatiblearray", 'P', -1, Datum.ANY, BASE);
 
   /// How values of a type are held in vectors.
   public enum Representation {
@@ -149,6 +121,29 @@ public enum TypeKind {
     OBJECT
   }
 
+  /// The Java class of a value. It decides how rows, keys and messages store the value.
+  public enum Datum {
+    BOOLEAN(Representation.LONG),
+    LONG(Representation.LONG),
+    DOUBLE(Representation.DOUBLE),
+    TEXT(Representation.BYTES),
+    /// A `byte[]`, in PostgreSQL's order when compared without signs, unless it has a `KeyOrder`.
+    BYTES(Representation.BYTES),
+    UUID(Representation.BYTES),
+    NUMERIC(Representation.OBJECT),
+    INTERVAL(Representation.OBJECT),
+    ARRAY(Representation.OBJECT),
+    RECORD(Representation.OBJECT),
+    /// The type stands for others, and no value of it is stored.
+    ANY(Representation.OBJECT);
+
+    private final Representation representation;
+
+    Datum(Representation representation) {
+      this.representation = representation;
+    }
+  }
+
   private final int oid;
   private final int arrayOid;
   private final String catalogName;
@@ -156,15 +151,8 @@ public enum TypeKind {
   private final char category;
   private final boolean preferred;
   private final int length;
-  private final Representation representation;
-  private @Nullable Datum datum;
-  private @Nullable Supplier<DataType> maker;
-  private @Nullable DataType dataType;
-
-  TypeKind(
-      int oid, int arrayOid, String name, char category, int length, Supplier<DataType> maker) {
-    this(oid, arrayOid, name, category, length, Datum.BYTES, maker);
-  }
+  private final Datum datum;
+  private final FormatFeature feature;
 
   TypeKind(
       int oid,
@@ -173,8 +161,8 @@ public enum TypeKind {
       char category,
       int length,
       Datum datum,
-      Supplier<DataType> maker) {
-    this(oid, arrayOid, name, name, category, false, length, datum, maker);
+      FormatFeature feature) {
+    this(oid, arrayOid, name, name, category, false, length, datum, feature);
   }
 
   TypeKind(
@@ -186,29 +174,7 @@ public enum TypeKind {
       boolean preferred,
       int length,
       Datum datum,
-      Supplier<DataType> maker) {
-    this(
-        oid,
-        arrayOid,
-        catalogName,
-        sqlName,
-        category,
-        preferred,
-        length,
-        datum == Datum.LONG ? LONG : BYTES);
-    this.datum = datum;
-    this.maker = maker;
-  }
-
-  TypeKind(
-      int oid,
-      int arrayOid,
-      String catalogName,
-      String sqlName,
-      char category,
-      boolean preferred,
-      int length,
-      Representation representation) {
+      FormatFeature feature) {
     this.oid = oid;
     this.arrayOid = arrayOid;
     this.catalogName = catalogName;
@@ -216,7 +182,8 @@ public enum TypeKind {
     this.category = category;
     this.preferred = preferred;
     this.length = length;
-    this.representation = representation;
+    this.datum = datum;
+    this.feature = feature;
   }
 
   /// `pg_type.oid`; 0 for [#ARRAY], whose identifier follows from its element.
@@ -255,80 +222,26 @@ public enum TypeKind {
   }
 
   public Representation representation() {
-    return representation;
+    return datum.representation;
   }
 
-  /// Null for the types that the codecs, casts and comparisons know by themselves.
-  public @Nullable DataType dataType() {
-    // Made late, since its class may name other types. Two threads may each make one.
-    if (dataType == null && maker != null) {
-      dataType = maker.get();
-    }
-    return dataType;
+  public Datum datum() {
+    return datum;
   }
 
-  /// The feature that a node needs to know the type. New types are [DataType]s, and one that this
-  /// method does not list fails at its first use instead of passing for an older one.
+  /// The feature that a node needs to know the type.
   public FormatFeature feature() {
-    return switch (this) {
-      case REGCONFIG,
-          REGDICTIONARY,
-          BIT,
-          VARBIT,
-          MACADDR8,
-          XML,
-          MONEY,
-          INT4RANGE,
-          INT8RANGE,
-          NUMRANGE,
-          DATERANGE,
-          TSRANGE,
-          TSTZRANGE,
-          INT4MULTIRANGE,
-          INT8MULTIRANGE,
-          NUMMULTIRANGE,
-          DATEMULTIRANGE,
-          TSMULTIRANGE,
-          TSTZMULTIRANGE,
-          RANGE,
-          MULTIRANGE,
-          POINT,
-          LSEG,
-          PATH,
-          BOX,
-          POLYGON,
-          LINE,
-          CIRCLE,
-          REFCURSOR,
-          CITEXT,
-          TSVECTOR,
-          TSQUERY,
-          HSTORE,
-          LTREE,
-          LQUERY,
-          LTXTQUERY ->
-          FormatFeature.APPLICATION_TYPES;
-      default -> {
-        if (maker != null) {
-          throw new AssertionError("the type " + this + " has no format feature");
-        }
-        yield FormatFeature.BASE;
-      }
-    };
+    return feature;
   }
 
   /// Types whose value is a Java String.
   public boolean isText() {
-    return representation == BYTES && !isBytes() && this != UUID;
+    return datum == Datum.TEXT;
   }
 
-  /// Types whose value is a Java `byte[]`, in PostgreSQL's order when compared without signs unless
-  /// they have a [KeyOrder].
+  /// Types whose value is a Java `byte[]`.
   public boolean isBytes() {
-    return switch (this) {
-      case BYTEA, INET, CIDR, MACADDR, PG_LSN -> true;
-      default -> datum == Datum.BYTES;
-    };
+    return datum == Datum.BYTES;
   }
 
   /// `pg_type.typdelim`: what separates elements in the text of an array.
@@ -336,10 +249,10 @@ public enum TypeKind {
     return this == BOX ? ';' : ',';
   }
 
-  /// Whether it is a [DataType] whose values cannot be sorted, grouped or hashed.
-  public boolean isUnordered() {
-    DataType own = dataType();
-    return own != null && !own.isOrdered();
+  /// Whether a release after the first added the type, other than as an alias of `oid`. Such a type
+  /// gets its comparison operators, shards and kernels without being listed anywhere.
+  public boolean isAdded() {
+    return feature != BASE && !isRegistered();
   }
 
   public boolean isInteger() {

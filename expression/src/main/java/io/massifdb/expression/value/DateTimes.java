@@ -23,8 +23,6 @@ public final class DateTimes {
   /// The Julian day of 1970-01-01.
   public static final long JULIAN_1970 = 2_440_588;
 
-  public static final long MICROS_2000 = 10_957 * MICROS_PER_DAY;
-
   /// 4714-11-24 BC and 5874898-01-01, the bounds of date; timestamps end at 294247-01-01
   /// (PostgreSQL, which counts from 2000, goes 30 years farther).
   private static final long DATE_MINIMUM = LocalDate.of(-4713, 11, 24).toEpochDay();
@@ -32,6 +30,11 @@ public final class DateTimes {
   private static final long DATE_END = LocalDate.of(5_874_898, 1, 1).toEpochDay();
   private static final long TIMESTAMP_END =
       LocalDate.of(294_247, 1, 1).toEpochDay() * MICROS_PER_DAY;
+
+  /// Days and µs from 1970 to 2000, where PostgreSQL counts from.
+  public static final long DAYS_2000 = 10_957;
+
+  public static final long MICROS_2000 = DAYS_2000 * MICROS_PER_DAY;
 
   private DateTimes() {}
 

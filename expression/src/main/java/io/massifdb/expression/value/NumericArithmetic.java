@@ -2,7 +2,6 @@ package io.massifdb.expression.value;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.function.math.ArithmeticFunctions;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -85,7 +84,7 @@ public final class NumericArithmetic {
       return Numeric.NAN;
     }
     if (b.signum() == 0) {
-      throw ArithmeticFunctions.divisionByZero();
+      throw CheckedArithmetic.divisionByZero();
     }
     if (a.isInfinite()) {
       if (b.isInfinite()) {
@@ -130,7 +129,7 @@ public final class NumericArithmetic {
       return Numeric.NAN;
     }
     if (b.signum() == 0) {
-      throw ArithmeticFunctions.divisionByZero();
+      throw CheckedArithmetic.divisionByZero();
     }
     if (a.isInfinite()) {
       return Numeric.NAN;
@@ -151,7 +150,7 @@ public final class NumericArithmetic {
       return divide(a, b);
     }
     if (b.signum() == 0) {
-      throw ArithmeticFunctions.divisionByZero();
+      throw CheckedArithmetic.divisionByZero();
     }
     return Numeric.of(a.value().divide(b.value(), 0, RoundingMode.DOWN));
   }
@@ -260,7 +259,7 @@ public final class NumericArithmetic {
     MathContext context = new MathContext(scale + 24);
     BigDecimal divisor = Transcendental.ln(base.value(), context);
     if (divisor.signum() == 0) {
-      throw ArithmeticFunctions.divisionByZero();
+      throw CheckedArithmetic.divisionByZero();
     }
     return Numeric.of(
         Transcendental.ln(a.value(), context)

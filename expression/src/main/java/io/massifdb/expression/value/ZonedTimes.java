@@ -2,7 +2,6 @@ package io.massifdb.expression.value;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.zone.Zone;
 
 /// The datum of `timetz`, a time of day with its offset from UTC: one long whose order is
@@ -64,12 +63,6 @@ public final class ZonedTimes {
   /// A time of this day as the clocks of the zone show it.
   public static long onDay(long days, long time, Zone zone) {
     return of(time, zone.offsetOfLocal(days * 86_400 + time / DateTimes.MICROS_PER_SECOND));
-  }
-
-  /// A time of today.
-  public static long today(long time, EvaluationContext context) {
-    long now = DateTimes.toLocal(context.transactionMicros(), context.timeZone());
-    return onDay(DateTimes.timestampToDate(now), time, context.timeZone());
   }
 
   public static long plus(long datum, long micros) {

@@ -2,11 +2,11 @@ package io.massifdb.expression.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.ZonedTimes;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ class KeyCodecTest {
   }
 
   private static Numeric decimal(String text) {
-    return TextParser.parseNumeric(text);
+    return NumberText.parseNumeric(text);
   }
 
   private static ArrayValue array(@Nullable Long... values) {

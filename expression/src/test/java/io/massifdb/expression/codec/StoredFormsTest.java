@@ -1,6 +1,5 @@
 package io.massifdb.expression.codec;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collation.KeyOrder;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.HexFormat;
@@ -94,6 +94,6 @@ class StoredFormsTest {
   }
 
   private static Object parsed(TypeKind kind, String text) {
-    return requireNonNull(kind.dataType()).parse(text, SqlType.of(kind), EvaluationContext.NONE);
+    return DataTypes.of(kind).parse(text, SqlType.of(kind), EvaluationContext.NONE);
   }
 }

@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.bytes.ByteReader;
-import io.massifdb.expression.bytes.ByteWriter;
-import io.massifdb.expression.datatype.network.NetworkFormat;
-import io.massifdb.expression.datatype.network.NetworkParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.codec.BinaryFormat;
+import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -42,7 +41,7 @@ class NetworkAddressesTest {
   @Test
   void bytesOrderAsPostgresql() {
     List<byte[]> datums = new ArrayList<>();
-    ORDERED.forEach(text -> datums.add(NetworkParser.parse(text, INET)));
+    ORDERED.forEach(text -> datums.add(parse(text)));
     Collections.shuffle(datums, new Random(1));
     datums.sort(Arrays::compareUnsigned);
     assertThat(datums.stream().map(it -> NetworkAddresses.format(it, false)))
@@ -52,20 +51,22 @@ class NetworkAddressesTest {
   @Test
   void theWireFormComesBack() {
     for (String text : ORDERED) {
-      byte[] datum = NetworkParser.parse(text, INET);
-      ByteWriter out = new ByteWriter(32);
-      NetworkFormat.write(out, datum, INET);
-      assertThat(NetworkFormat.read(new ByteReader(out.toBytes()), INET)).isEqualTo(datum);
+      byte[] datum = parse(text);
+      byte[] wire = BinaryFormat.encode(datum, INET);
+      assertThat(BinaryFormat.decode(wire, INET)).isEqualTo(datum);
     }
   }
 
   @Test
   void theWireFormOfAHostIsNoNetwork() {
-    ByteWriter out = new ByteWriter(32);
-    NetworkFormat.write(out, NetworkParser.parse("10.1.2.3/8", INET), INET);
-    assertThatThrownBy(() -> NetworkFormat.read(new ByteReader(out.toBytes()), CIDR))
+    byte[] wire = BinaryFormat.encode(parse("10.1.2.3/8"), INET);
+    assertThatThrownBy(() -> BinaryFormat.decode(wire, CIDR))
         .isInstanceOfSatisfying(
             SqlException.class,
             error -> assertThat(error.state()).isEqualTo(SqlState.INVALID_BINARY_REPRESENTATION));
+  }
+
+  private static byte[] parse(String text) {
+    return (byte[]) TextParser.parse(text, INET, EvaluationContext.NONE);
   }
 }

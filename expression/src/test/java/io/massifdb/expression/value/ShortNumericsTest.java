@@ -3,7 +3,6 @@ package io.massifdb.expression.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.datatype.TextParser;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ShortNumericsTest {
   private static String outcome(String text) {
     try {
-      return TextParser.parseNumeric(text).toString();
+      return NumberText.parseNumeric(text).toString();
     } catch (SqlException error) {
       return "error " + error.state().code();
     }

@@ -1,6 +1,7 @@
 package io.massifdb.planner.access;
 
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.regex.LikePrefix;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
@@ -66,21 +67,7 @@ final class LikePrefixes {
   }
 
   private static String literalPrefix(String pattern) {
-    StringBuilder prefix = new StringBuilder();
-    for (int i = 0; i < pattern.length(); i++) {
-      char c = pattern.charAt(i);
-      if (c == '%' || c == '_') {
-        break;
-      }
-      if (c == '\\') {
-        i++;
-        if (i == pattern.length()) {
-          break;
-        }
-      }
-      prefix.append(pattern.charAt(i));
-    }
-    return prefix.toString();
+    return LikePrefix.of(pattern).text();
   }
 
   /// The least text above all texts with this prefix, by code points; null when there is none.

@@ -2,6 +2,7 @@ package io.massifdb.planner.distribute;
 
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
@@ -34,7 +35,7 @@ final class RowOrderEffects {
   }
 
   private static boolean hasOneForm(SqlType type) {
-    if (type.keyOrder() != null) {
+    if (DataTypes.keyOrder(type) != null) {
       return KeyCodec.isExact(type);
     }
     return switch (type.kind()) {

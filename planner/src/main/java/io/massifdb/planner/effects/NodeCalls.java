@@ -194,7 +194,7 @@ final class NodeCalls {
     RowType row = type.row();
     if (domain != null) {
       addDomains(domain.base());
-      domain.checks().forEach(it -> add(it.condition()));
+      domain.checks().forEach(it -> add(Expression.of(it)));
     } else if (row != null) {
       row.types().forEach(this::addDomains);
     } else if (type.user() != null && type.isArray()) {

@@ -1,6 +1,7 @@
 package io.massifdb.planner.join;
 
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.And;
 import io.massifdb.expression.tree.Expression.BooleanTest;
@@ -83,7 +84,7 @@ record Equality(Expression left, Expression right, boolean nullEqual, Expression
 
   /// Equal values have the same key form.
   private static boolean isHashable(SqlType left, SqlType right) {
-    return (left.sameKind(right) && !left.kind().isUnordered())
+    return (left.sameKind(right) && DataTypes.of(left.kind()).isOrdered())
         || (left.kind().isInteger() && right.kind().isInteger())
         || (isText(left) && isText(right) && Objects.equals(left.collation(), right.collation()));
   }

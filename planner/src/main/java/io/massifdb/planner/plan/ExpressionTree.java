@@ -1,6 +1,6 @@
 package io.massifdb.planner.plan;
 
-import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.And;
@@ -247,10 +247,7 @@ public final class ExpressionTree {
     TypeKind kind = type.kind();
     return switch (kind) {
       case DATE, TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, INTERVAL, ARRAY, RECORD -> false;
-      default -> {
-        DataType own = kind.dataType();
-        yield own == null ? !kind.isRegistered() : !own.hasStyledText();
-      }
+      default -> !kind.isRegistered() && !DataTypes.of(kind).hasStyledText();
     };
   }
 

@@ -7,12 +7,14 @@ import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Keeps the types and functions of format version 6 at the gateway while other nodes may not know
-/// them. An expression that reads a column of such a type is safe: no table has that column before
-/// the version is active.
+/// Keeps the types and functions of newer format versions at the gateway while other nodes may not
+/// know them. An expression that reads a column of such a type is safe: no table has that column
+/// before the version is active.
 public final class OlderNodes {
 
   private static final ScopedValue<Predicate<FormatFeature>> ACTIVE = ScopedValue.newInstance();
+
+  private static final FormatFeature NEWEST = FormatFeature.newest();
 
   private OlderNodes() {}
 
@@ -29,25 +31,31 @@ public final class OlderNodes {
 
   /// Whether the plan that is being made may send the expression to other nodes.
   static boolean allow(Expression expression) {
-    return know(FormatFeature.APPLICATION_TYPES)
-        || !ExpressionTree.any(expression, OlderNodes::isNew);
+    return know(NEWEST) || !ExpressionTree.any(expression, node -> !know(feature(node)));
   }
 
   /// Whether the plan that is being made may send rows of these types to other nodes.
   public static boolean allow(List<SqlType> types) {
-    return know(FormatFeature.APPLICATION_TYPES)
-        || Each.all(types, type -> type.feature() == FormatFeature.BASE);
+    return know(NEWEST) || Each.all(types, type -> know(type.feature()));
   }
 
   /// Whether an expression over the columns of a table may be sent, whichever version is active.
   public static boolean areNoObstacle(Expression expression) {
-    return !ExpressionTree.any(expression, OlderNodes::isNew)
-        || ExpressionTree.any(expression, node -> node instanceof Expression.Column && isNew(node));
+    return !ExpressionTree.any(
+        expression,
+        node -> feature(node) != FormatFeature.BASE && !readsColumnOf(feature(node), expression));
   }
 
-  private static boolean isNew(Expression node) {
-    return node.type().feature() != FormatFeature.BASE
-        || (node instanceof Expression.Call call
-            && call.function().feature() != FormatFeature.BASE);
+  /// Whether the expression reads a column that can exist only once the feature is active.
+  private static boolean readsColumnOf(FormatFeature feature, Expression expression) {
+    return ExpressionTree.any(
+        expression,
+        node -> node instanceof Expression.Column && feature(node).version() >= feature.version());
+  }
+
+  private static FormatFeature feature(Expression node) {
+    return node instanceof Expression.Call call
+        ? FormatFeature.later(call.type().feature(), call.function().feature())
+        : node.type().feature();
   }
 }

@@ -2,7 +2,6 @@ package io.massifdb.systemcatalog.activity;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
@@ -61,7 +60,7 @@ public record TargetName(
       if (index.span().contains(key)) {
         boolean mayRead =
             index.inverted() == null
-                && !RowSecurity.restricts(table, rights)
+                && !rights.isSubjectToPolicies(table)
                 && index.keyOrdinals().stream()
                     .allMatch(
                         at -> rights.mayOnColumn("select", table, layout.columns().get(at).id()));

@@ -2,7 +2,6 @@ package io.massifdb.systemcatalog.cluster;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.codec.KeyCodec;
@@ -49,7 +48,7 @@ public final class MassifRanges extends ListedTable {
     for (Relation relation : rights.catalog().relations()) {
       if (relation instanceof TableDescriptor table
           && rights.may("select", table)
-          && !RowSecurity.restricts(table, rights)) {
+          && !rights.isSubjectToPolicies(table)) {
         prefixes.add(HexFormat.of().formatHex(KeyCodec.tablePrefix(table.id())));
       }
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.type.DomainType;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check c
     for (Relation owner : owners) {
       if (owner instanceof TypeDescriptor type && type.isDomain()) {
         DomainType domain = requireNonNull(type.type().domain());
-        for (DomainType.Check check : type.ownChecks(database.catalog())) {
+        for (DomainType.Check check : CatalogTypes.ownChecks(type, database.catalog())) {
           long oid = SyntheticOids.of(type.id(), domain.checks().indexOf(check));
           constraints.add(new DomainConstraint(oid, type, check));
         }

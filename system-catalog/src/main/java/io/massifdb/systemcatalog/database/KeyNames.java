@@ -4,7 +4,6 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
@@ -114,7 +113,7 @@ public final class KeyNames {
   public @Nullable String values(TableDescriptor table, IndexDescriptor index, Key key) {
     if (!span(table, index).contains(key)
         || !rights.may("select", table)
-        || RowSecurity.restricts(table, rights)) {
+        || rights.isSubjectToPolicies(table)) {
       return null;
     }
     TableLayout layout = layouts.computeIfAbsent(table.id(), _ -> TableLayout.of(table, ""));

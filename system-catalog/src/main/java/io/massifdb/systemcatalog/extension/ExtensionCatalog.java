@@ -182,7 +182,10 @@ public final class ExtensionCatalog {
       rows.add()
           .set("oid", oid(extension))
           .set("extname", extension.sqlName())
-          .set("extowner", database.roleOid(each.owner(database.catalog(), database.id())))
+          .set(
+              "extowner",
+              database.roleOid(
+                  new CatalogExtensions(database.catalog(), database.id()).owner(each)))
           .set("extnamespace", namespace(extension))
           .set("extrelocatable", true)
           .set("extversion", extension.version());

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.catalog.descriptor.DefinedConfiguration;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.publication.PublishedTable;
@@ -307,7 +306,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
     }
     return database
         .table(oid)
-        .filter(it -> RowSecurity.restricts(it, database.context().rights()))
+        .filter(it -> database.context().rights().isSubjectToPolicies(it))
         .isPresent();
   }
 

@@ -1,6 +1,5 @@
 package io.massifdb.systemcatalog.statistics;
 
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.call.EvaluationContext;
@@ -31,7 +30,7 @@ final class PgStats extends ListedTable {
     for (TableDescriptor table : database.tables()) {
       long tableRows = database.state().estimatedRows(table.id());
       if (tableRows <= 0
-          || RowSecurity.restricts(table, rights)
+          || rights.isSubjectToPolicies(table)
           || !rights.mayOnAnyColumn("select", table)) {
         continue;
       }

@@ -1,5 +1,6 @@
 package io.massifdb.systemcatalog.table;
 
+import io.massifdb.expression.regex.LikePrefix;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -13,22 +14,11 @@ public sealed interface KeyValues {
 
   /// At least the names that match a pattern of LIKE; null if any name may.
   static @Nullable KeyValues like(String pattern) {
-    StringBuilder literal = new StringBuilder();
-    boolean wild = false;
-    for (int i = 0; i < pattern.length(); i++) {
-      char next = pattern.charAt(i);
-      wild |= next == '%' || next == '_';
-      if (next == '\\' && ++i == pattern.length()) {
-        return null; // LIKE raises an error for the pattern.
-      }
-      if (!wild) {
-        literal.append(pattern.charAt(i));
-      }
+    LikePrefix prefix = LikePrefix.of(pattern);
+    if (prefix.isValid() && prefix.isWhole()) {
+      return new OneOf(Set.of(prefix.text()));
     }
-    if (!wild) {
-      return new OneOf(Set.of(literal.toString()));
-    }
-    return literal.isEmpty() ? null : new Prefix(literal.toString());
+    return !prefix.isValid() || prefix.text().isEmpty() ? null : new Prefix(prefix.text());
   }
 
   /// The name that a regular expression of the form `^(name)$` or `^name$` matches, which is how

@@ -142,7 +142,7 @@ final class Renumbering {
                 new DomainType.Check(
                     it.name(),
                     text(it.sql()),
-                    ExpressionTree.transform(it.condition(), this::node))));
+                    ExpressionTree.transform(Expression.of(it), this::node))));
   }
 
   private Expression node(Expression node) {

@@ -2,6 +2,7 @@ package io.massifdb.execution.operator.sort;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Comparisons;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
@@ -44,7 +45,7 @@ public final class DatumOrder {
   }
 
   private static int compareBytes(BytesVector left, int leftRow, BytesVector right, int rightRow) {
-    if (left.type().kind() == TypeKind.JSONB || left.type().keyOrder() != null) {
+    if (left.type().kind() == TypeKind.JSONB || DataTypes.keyOrder(left.type()) != null) {
       return Comparisons.compare(
           present(left.get(leftRow)), present(right.get(rightRow)), left.type());
     }
@@ -75,9 +76,9 @@ public final class DatumOrder {
     return switch (left) {
       case Numeric numeric -> numeric.compareTo((Numeric) right);
       case Interval interval -> interval.compareTo((Interval) right);
-      case ArrayValue array when array.element().hasKeyOrder() ->
+      case ArrayValue array when DataTypes.hasKeyOrder(array.element()) ->
           Comparisons.compare(left, right, SqlType.array(array.element()));
-      case RecordValue row when Each.any(row.types(), SqlType::hasKeyOrder) ->
+      case RecordValue row when Each.any(row.types(), DataTypes::hasKeyOrder) ->
           Comparisons.compare(left, right, SqlType.RECORD);
       case ArrayValue array -> compareArrays(array, (ArrayValue) right);
       case RecordValue row -> compareLists(row.values(), ((RecordValue) right).values());

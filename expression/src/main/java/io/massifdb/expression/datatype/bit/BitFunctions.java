@@ -7,10 +7,10 @@ import static io.massifdb.expression.function.Arguments.small;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
-import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.CheckedArithmetic;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BinaryOperator;
@@ -98,7 +98,8 @@ public final class BitFunctions {
       throw negativeLength();
     }
     long end =
-        Casts.checkedInteger(start + (a.length > 3 ? small(a, 3) : placed.length()), SqlType.INT4);
+        CheckedArithmetic.checkedInteger(
+            start + (a.length > 3 ? small(a, 3) : placed.length()), SqlType.INT4);
     return datum(part(digits, 1, start) + placed + part(digits, end, Long.MAX_VALUE));
   }
 

@@ -14,6 +14,7 @@ import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.CheckedArithmetic;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -126,7 +127,7 @@ public final class BitType implements DataType, KeyOrder {
       return value;
     }
     if (length(value) > to.kind().length() * 8) {
-      throw Casts.integerOutOfRange(to);
+      throw CheckedArithmetic.integerOutOfRange(to);
     }
     long number = Long.parseUnsignedLong("0" + digits(value), 2);
     return to.kind() == TypeKind.INT4 ? (long) (int) number : number;
@@ -156,7 +157,7 @@ public final class BitType implements DataType, KeyOrder {
   }
 
   @Override
-  public KeyOrder order() {
+  public KeyOrder order(SqlType type) {
     return this;
   }
 

@@ -2,12 +2,13 @@ package io.massifdb.expression.datatype.citext;
 
 import io.massifdb.expression.aggregate.AggregateFunctions;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.BuiltIns;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.LongLoop;
-import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.text.LongTexts;
+import io.massifdb.expression.text.Texts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,11 +56,11 @@ public final class CitextFunctions {
   }
 
   private static Function.Scalar ofText(String signature) {
-    return (Function.Scalar) FunctionLibrary.bySignature(signature).implementation();
+    return (Function.Scalar) BuiltIns.ALL.function(signature).implementation();
   }
 
   private static String folded(@Nullable Object[] a, int index) {
-    return CitextType.folded(Arguments.text(a, index));
+    return Texts.lower(Arguments.text(a, index));
   }
 
   private static void regular(FunctionRegistry registry, String name, int count, String result) {
@@ -74,7 +75,7 @@ public final class CitextFunctions {
         name + "(citext,citext,text=) " + result,
         (a, site) ->
             ((Function.SetReturning)
-                    FunctionLibrary.bySignature(name + "(text,text,text)").implementation())
+                    BuiltIns.ALL.function(name + "(text,text,text)").implementation())
                 .call(withFlags(a, 2), site));
   }
 

@@ -4,9 +4,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
-import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.ArrayList;
@@ -14,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the text form of arrays: `{1,2,NULL}`, `{{"a b",c},{d,e}}`, `[0:1]={5,6}`.
-public final class ArrayParser {
+final class ArrayParser {
   private final String text;
   private final LongLoop loop = new LongLoop();
 
@@ -30,15 +30,15 @@ public final class ArrayParser {
     this.context = context;
   }
 
-  public static ArrayValue parse(String text, SqlType element, EvaluationContext context) {
+  static ArrayValue parse(String text, SqlType element, EvaluationContext context) {
     return new ArrayParser(text, element, context).parse();
   }
 
   /// `1 2 3`, the form of int2vector and oidvector.
-  public static ArrayValue parseVector(String text, SqlType element, EvaluationContext context) {
+  static ArrayValue parseVector(String text, SqlType element, EvaluationContext context) {
     List<@Nullable Object> values = new ArrayList<>();
     LongLoop loop = new LongLoop();
-    for (String part : StringFunctions.split(TextParser.trim(text), " ")) {
+    for (String part : Texts.split(Texts.trim(text), " ")) {
       loop.turn();
       if (!part.isEmpty()) {
         values.add(TextParser.parse(part, element, context));
@@ -196,7 +196,7 @@ public final class ArrayParser {
         significant = plain.length();
       } else {
         plain.append(text.charAt(at));
-        if (!TextParser.isSpace(text.charAt(at))) {
+        if (!Texts.isSpace(text.charAt(at))) {
           significant = plain.length();
         }
         at++;
@@ -211,7 +211,7 @@ public final class ArrayParser {
   }
 
   private void skipSpace() {
-    while (at < text.length() && TextParser.isSpace(text.charAt(at))) {
+    while (at < text.length() && Texts.isSpace(text.charAt(at))) {
       at++;
     }
   }

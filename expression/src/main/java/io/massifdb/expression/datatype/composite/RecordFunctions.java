@@ -108,6 +108,7 @@ public final class RecordFunctions {
       throw new SqlException(
           SqlState.DATATYPE_MISMATCH, "first argument of json_populate_record must be a row type");
     }
-    return type.checked(new JsonRows(site.context()).row(json, type, base), site.context());
+    return DomainChecks.checked(
+        new JsonRows(site.context()).row(json, type, base), type, site.context());
   }
 }

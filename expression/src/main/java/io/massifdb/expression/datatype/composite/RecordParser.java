@@ -4,8 +4,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.Casts;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the text of a row, `("Side St",99,)`: an empty field is NULL, quotes are doubled or behind
 /// a backslash.
-public final class RecordParser {
+final class RecordParser {
   private final String text;
   private final RowType type;
   private int at;
@@ -25,7 +25,7 @@ public final class RecordParser {
     this.type = type;
   }
 
-  public static RecordValue parse(String text, RowType type, EvaluationContext context) {
+  static RecordValue parse(String text, RowType type, EvaluationContext context) {
     return new RecordParser(text, type).parse(context);
   }
 
@@ -38,7 +38,7 @@ public final class RecordParser {
   }
 
   private RecordValue parse(EvaluationContext context) {
-    String trimmed = TextParser.trim(text);
+    String trimmed = Texts.trim(text);
     at = text.indexOf('(') + 1;
     if (!trimmed.startsWith("(")) {
       throw malformed("Missing left parenthesis.");
@@ -55,7 +55,7 @@ public final class RecordParser {
     if (next() != ')') {
       throw malformed("Too many columns.");
     }
-    if (!TextParser.trim(text.substring(at)).isEmpty()) {
+    if (!Texts.trim(text.substring(at)).isEmpty()) {
       throw malformed("Junk after right parenthesis.");
     }
     return new RecordValue(type.types(), values);

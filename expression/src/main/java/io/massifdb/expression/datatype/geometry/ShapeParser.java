@@ -13,6 +13,7 @@ import io.massifdb.expression.datatype.geometry.Shape.Polygon;
 import io.massifdb.expression.datatype.geometry.Shape.Segment;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -116,9 +117,7 @@ final class ShapeParser {
       return (Double)
           TextParser.parse(text.substring(start, at), SqlType.FLOAT8, EvaluationContext.NONE);
     } catch (SqlException e) {
-      throw e.state().equals(SqlState.INVALID_TEXT_REPRESENTATION)
-          ? TextParser.invalid(type, text)
-          : e;
+      throw e.state().equals(SqlState.INVALID_TEXT_REPRESENTATION) ? type.invalidInput(text) : e;
     }
   }
 
@@ -130,7 +129,7 @@ final class ShapeParser {
 
   private char peek() {
     loop.turn();
-    while (at < text.length() && TextParser.isSpace(text.charAt(at))) {
+    while (at < text.length() && Texts.isSpace(text.charAt(at))) {
       at++;
     }
     return at < text.length() ? text.charAt(at) : 0;
@@ -138,7 +137,7 @@ final class ShapeParser {
 
   private void require(boolean condition) {
     if (!condition) {
-      throw TextParser.invalid(type, text);
+      throw type.invalidInput(text);
     }
   }
 }

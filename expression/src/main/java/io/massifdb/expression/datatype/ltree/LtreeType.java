@@ -91,11 +91,6 @@ public final class LtreeType implements DataType {
   }
 
   @Override
-  public String format(Object value, SqlType type, EvaluationContext context) {
-    return (String) value;
-  }
-
-  @Override
   public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
     out.writeByte(BINARY_VERSION);
     out.writeBytes(encoding.encode((String) value));

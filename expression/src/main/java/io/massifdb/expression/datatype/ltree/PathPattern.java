@@ -3,9 +3,9 @@ package io.massifdb.expression.datatype.ltree;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.SearchedText;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.kvapi.admission.Work;
 import java.util.BitSet;
 import java.util.List;
@@ -41,7 +41,7 @@ record PathPattern(List<Level> levels) {
   }
 
   static PathPattern parse(String text) {
-    return new PathPattern(LongLoop.map(StringFunctions.split(text, "."), PathPattern::level));
+    return new PathPattern(LongLoop.map(Texts.split(text, "."), PathPattern::level));
   }
 
   private static Level level(String text) {
@@ -51,7 +51,7 @@ record PathPattern(List<Level> levels) {
         star
             ? List.of()
             : LongLoop.map(
-                StringFunctions.split(it.group(2), "|"),
+                Texts.split(it.group(2), "|"),
                 each -> LabelPattern.of(matched(LabelPattern.WITH_FLAGS, each)));
     boolean negated = "!".equals(it.group(1));
     if (it.group(3) == null) {

@@ -7,7 +7,6 @@ import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.DataType;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -33,7 +32,7 @@ public final class MoneyType implements DataType {
   public Object parse(String text, SqlType type, EvaluationContext context) {
     Matcher amount = AMOUNT.matcher(text);
     if (!amount.matches()) {
-      throw TextParser.invalid(type, text);
+      throw type.invalidInput(text);
     }
     String digits = "0" + amount.group(2).replace(",", "").replaceFirst("^0+", "");
     BigDecimal value = new BigDecimal(digits.substring(0, Math.min(digits.length(), DIGITS_MAX)));

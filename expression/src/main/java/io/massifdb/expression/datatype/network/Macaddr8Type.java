@@ -3,12 +3,9 @@ package io.massifdb.expression.datatype.network;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.bytes.ByteReader;
-import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
-import io.massifdb.expression.datatype.DataType;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.text.TextEncoding;
@@ -23,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `macaddr8`: eight bytes. An address of six gets `ff:fe` in its middle.
-public final class Macaddr8Type implements DataType {
+public final class Macaddr8Type extends MacaddrType {
   /// Pairs of digits with one kind of separator, which may be left out.
   private static final List<Pattern> FORMS =
       Stream.of(":", "-", "\\.")
@@ -69,19 +66,9 @@ public final class Macaddr8Type implements DataType {
     String trimmed = text.trim();
     String digits = trimmed.replaceAll("[.:-]", "");
     if (digits.length() == 14 || !Each.any(FORMS, form -> form.matcher(trimmed).matches())) {
-      throw TextParser.invalid(type, text);
+      throw type.invalidInput(text);
     }
     return widened(HexFormat.of().parseHex(digits));
-  }
-
-  @Override
-  public String format(Object value, SqlType type, EvaluationContext context) {
-    return HexFormat.ofDelimiter(":").formatHex((byte[]) value);
-  }
-
-  @Override
-  public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
-    out.writeBytes((byte[]) value);
   }
 
   @Override

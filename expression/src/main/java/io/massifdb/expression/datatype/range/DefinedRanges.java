@@ -3,6 +3,7 @@ package io.massifdb.expression.datatype.range;
 import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
@@ -27,6 +28,11 @@ public final class DefinedRanges implements DataType {
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
     return RangeType.required(type).receive(in, type, encoding);
+  }
+
+  @Override
+  public KeyOrder order(SqlType type) {
+    return RangeType.required(type).order(type);
   }
 
   /// That of some subtypes is.

@@ -3,6 +3,7 @@ package io.massifdb.expression.datatype.range;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.TypeKind;
@@ -22,7 +23,7 @@ public final class RangeConstructors {
 
   static void register(FunctionRegistry registry) {
     for (TypeKind kind : TypeKind.values()) {
-      if (kind.dataType() instanceof RangeType type) {
+      if (DataTypes.of(kind) instanceof RangeType type) {
         register(registry, kind.catalogName(), type);
       }
     }

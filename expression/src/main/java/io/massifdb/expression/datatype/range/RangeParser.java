@@ -6,6 +6,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
+import io.massifdb.expression.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +117,7 @@ final class RangeParser {
   }
 
   private void skipSpace() {
-    while (at < text.length() && TextParser.isSpace(text.charAt(at))) {
+    while (at < text.length() && Texts.isSpace(text.charAt(at))) {
       at++;
     }
   }

@@ -11,14 +11,16 @@ import io.massifdb.expression.collation.KeyOrder;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.datatype.TextFormat;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.TextEncoding;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.DateTimes;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,17 +49,10 @@ public final class RangeType implements DataType {
     this.multirange = multirange;
   }
 
-  public static RangeType ofRanges(SqlType subtype) {
-    return new RangeType(subtype, false, isDiscrete(subtype));
-  }
-
-  public static RangeType ofMultiranges(SqlType subtype) {
-    return new RangeType(subtype, true, isDiscrete(subtype));
-  }
-
-  /// Among the built-in range types; those of users have no canonical form.
-  private static boolean isDiscrete(SqlType subtype) {
-    return subtype.kind().isInteger() || subtype.kind() == TypeKind.DATE;
+  /// A built-in type. Unlike those of users, it has a canonical form if its subtype is discrete.
+  public static RangeType builtIn(SqlType subtype, boolean multirange) {
+    return new RangeType(
+        subtype, multirange, subtype.kind().isInteger() || subtype.kind() == TypeKind.DATE);
   }
 
   /// Null unless it is a range or a multirange.
@@ -66,7 +61,7 @@ public final class RangeType implements DataType {
     if (defined != null) {
       return new RangeType(defined.subtype(), defined.isMultirange(), false);
     }
-    return type.kind().dataType() instanceof RangeType ranges ? ranges : null;
+    return DataTypes.of(type.kind()) instanceof RangeType ranges ? ranges : null;
   }
 
   public static RangeType required(SqlType type) {
@@ -83,7 +78,7 @@ public final class RangeType implements DataType {
 
   private static SqlType over(SqlType subtype, boolean multirange) {
     for (TypeKind kind : TypeKind.values()) {
-      if (kind.dataType() instanceof RangeType it
+      if (DataTypes.of(kind) instanceof RangeType it
           && it.multirange == multirange
           && it.subtype.sameKind(subtype)) {
         return SqlType.of(kind);
@@ -163,9 +158,10 @@ public final class RangeType implements DataType {
       return bound;
     }
     if (value == Long.MAX_VALUE) {
-      throw Casts.integerOutOfRange(subtype);
+      throw CheckedArithmetic.integerOutOfRange(subtype);
     }
-    return bound(Casts.checkedInteger(value + 1, subtype), bound.lower(), bound.lower());
+    return bound(
+        CheckedArithmetic.checkedInteger(value + 1, subtype), bound.lower(), bound.lower());
   }
 
   private static void write(ByteWriter out, Range range, Consumer<Object> values) {
@@ -224,8 +220,7 @@ public final class RangeType implements DataType {
     String text = TextFormat.format(bound.value(), subtype, context);
     boolean plain =
         !text.isEmpty()
-            && text.chars()
-                .noneMatch(c -> "\"\\()[],".indexOf(c) >= 0 || TextParser.isSpace((char) c));
+            && text.chars().noneMatch(c -> "\"\\()[],".indexOf(c) >= 0 || Texts.isSpace((char) c));
     return plain ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\"\"") + '"';
   }
 
@@ -278,7 +273,7 @@ public final class RangeType implements DataType {
   }
 
   @Override
-  public KeyOrder order() {
+  public KeyOrder order(SqlType type) {
     return order;
   }
 

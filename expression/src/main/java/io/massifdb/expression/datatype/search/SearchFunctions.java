@@ -14,9 +14,11 @@ import io.massifdb.expression.search.TsQuery;
 import io.massifdb.expression.search.TsQuery.Operator;
 import io.massifdb.expression.search.TsQuery.Term;
 import io.massifdb.expression.search.TsVector;
+import io.massifdb.expression.search.Unaccent;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,18 @@ public final class SearchFunctions {
   }
 
   private SearchFunctions() {}
+
+  public static void registerUnaccent(FunctionRegistry registry) {
+    registry.strict("unaccent(text) text", (a, _) -> Unaccent.of(text(a, 0))).with(Flag.STABLE);
+    registry
+        .strict(
+            "unaccent(regdictionary,text) text",
+            (a, site) ->
+                Objects.requireNonNullElse(
+                    Configurations.dictionary(integer(a, 0), site.context()).lexize(text(a, 1)),
+                    text(a, 1)))
+        .with(Flag.STABLE);
+  }
 
   public static void register(FunctionRegistry registry) {
     registerParsing(registry);

@@ -2,19 +2,16 @@ package io.massifdb.expression.datatype.xml;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.bytes.ByteReader;
-import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import java.util.regex.Matcher;
 
 /// `xml`, and the functions that say whether a text would be a value of it.
-public final class XmlType implements DataType {
+public final class XmlType implements DataType.Textual {
   public static void register(FunctionRegistry registry) {
     registry
         .strict(
@@ -66,16 +63,6 @@ public final class XmlType implements DataType {
             declaration.group(1),
             standalone == null ? "" : " standalone=\"" + standalone + "\"",
             body);
-  }
-
-  @Override
-  public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
-    out.writeBytes(encoding.encode(format(value, type, EvaluationContext.NONE)));
-  }
-
-  @Override
-  public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
-    return parse(encoding.decode(in.readBytes(in.remaining())), type, EvaluationContext.NONE);
   }
 
   @Override

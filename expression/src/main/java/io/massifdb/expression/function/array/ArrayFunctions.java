@@ -11,10 +11,10 @@ import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.ElementList;
@@ -355,7 +355,7 @@ public final class ArrayFunctions {
     } else if (text(a, 1).isEmpty()) {
       parts.add(source);
     } else if (!source.isEmpty()) {
-      parts.addAll(StringFunctions.split(source, text(a, 1)));
+      parts.addAll(Texts.split(source, text(a, 1)));
     }
     if (a.length > 2 && a[2] != null) {
       parts.replaceAll(part -> text(a, 2).equals(part) ? null : part);

@@ -10,13 +10,13 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
-import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datetime.Zones;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.function.format.DateTemplate;
-import io.massifdb.expression.function.math.ArithmeticFunctions;
+import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.zone.Zone;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -187,7 +187,7 @@ public final class DateTimeFunctions {
         "/(interval,float8) interval",
         (a, _) -> {
           if (real(a, 1) == 0) {
-            throw ArithmeticFunctions.divisionByZero();
+            throw CheckedArithmetic.divisionByZero();
           }
           return divide(interval(a, 0), real(a, 1));
         });
@@ -339,7 +339,7 @@ public final class DateTimeFunctions {
               + ":"
               + pad(minute)
               + ":"
-              + TextFormat.formatDouble(seconds));
+              + NumberText.formatDouble(seconds));
     }
     return hour * DateTimes.MICROS_PER_HOUR + minute * DateTimes.MICROS_PER_MINUTE + (long) micros;
   }

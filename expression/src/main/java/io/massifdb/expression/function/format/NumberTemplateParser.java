@@ -2,7 +2,6 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.datetime.DateTimeText;
 import io.massifdb.expression.function.format.NumberPattern.Element;
 import io.massifdb.expression.function.format.NumberPattern.Kind;
@@ -48,7 +47,7 @@ final class NumberTemplateParser {
       }
     }
     if (digits == 0) {
-      throw TextParser.invalid(SqlType.NUMERIC, sign == 0 ? " " : Character.toString(sign));
+      throw SqlType.NUMERIC.invalidInput(sign == 0 ? " " : Character.toString(sign));
     }
     BigDecimal value = new BigDecimal((sign == '-' ? "-" : "") + number);
     if (value.signum() != 0 && value.precision() - value.scale() > pattern.wholeDigits()) {

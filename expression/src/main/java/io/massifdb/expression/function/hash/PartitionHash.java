@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.codec.BinaryFormat;
-import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.DateTimes;
@@ -77,15 +76,15 @@ public final class PartitionHash {
     return switch (value) {
       case Boolean truth -> ofInteger(truth ? 1 : 0);
       case Long days when kind == TypeKind.DATE ->
-          ofInteger(DateTimes.isInfiniteDate(days) ? days : days - BinaryFormat.EPOCH_DAYS);
+          ofInteger(DateTimes.isInfiniteDate(days) ? days : days - DateTimes.DAYS_2000);
       case Long micros when kind == TypeKind.TIMESTAMP || kind == TypeKind.TIMESTAMPTZ ->
-          ofInteger(DateTimes.isInfinite(micros) ? micros : micros - BinaryFormat.EPOCH_MICROS);
+          ofInteger(DateTimes.isInfinite(micros) ? micros : micros - DateTimes.MICROS_2000);
       case Long number -> ofInteger(number);
       case Double number ->
           number == 0 ? SEED : ofBytes(buffer(8).putLong(Double.doubleToLongBits(number)).array());
       case Numeric number -> number.isFinite() ? ofDecimal(number.value().abs()) : SEED;
       case String text ->
-          ofBytes((kind == TypeKind.CHAR ? Casts.stripBlanks(text) : text).getBytes(UTF_8));
+          ofBytes((kind == TypeKind.CHAR ? Texts.stripBlanks(text) : text).getBytes(UTF_8));
       case byte[] bytes -> ofBytes(bytes);
       case UUID uuid ->
           ofBytes(

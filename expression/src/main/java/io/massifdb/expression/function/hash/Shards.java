@@ -4,9 +4,10 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collation.KeyOrder;
-import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Numeric;
@@ -44,27 +45,27 @@ public final class Shards {
 
   /// Whether values of a type can be told apart by their shard.
   public static boolean accepts(SqlType type) {
-    if (type.keyOrder() != null && !KeyCodec.isExact(type)) {
+    if (DataTypes.keyOrder(type) != null && !KeyCodec.isExact(type)) {
       return KeyCodec.isSupported(type);
     }
     return switch (type.kind()) {
       case BOOLEAN, INT2, INT4, INT8, OID, NUMERIC -> true;
       case TEXT, VARCHAR, CHAR, NAME, BYTEA, UUID, INET, CIDR, MACADDR -> true;
       case DATE, TIME, TIMESTAMP, TIMESTAMPTZ -> true;
-      default -> type.kind().dataType() != null && KeyCodec.isSupported(type);
+      default -> type.kind().isAdded() && KeyCodec.isSupported(type);
     };
   }
 
   /// The same for all values that are equal.
   private static String text(@Nullable Object value, SqlType type) {
-    KeyOrder order = type.keyOrder();
+    KeyOrder order = DataTypes.keyOrder(type);
     if (value != null && order != null && !order.isExact()) {
       return new String(order.key(value), StandardCharsets.ISO_8859_1);
     }
     return switch (value) {
       case null -> "";
       case Numeric numeric -> numeric.isFinite() ? plain(numeric.value()) : numeric.toString();
-      case String text -> type.kind() == TypeKind.CHAR ? Casts.stripBlanks(text) : text;
+      case String text -> type.kind() == TypeKind.CHAR ? Texts.stripBlanks(text) : text;
       case byte[] bytes -> new String(bytes, StandardCharsets.ISO_8859_1);
       case Long number -> number.toString();
       case Boolean truth -> truth.toString();

@@ -9,18 +9,17 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.json.JsonbReader;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Operators and functions that take json and jsonb apart.
 public final class JsonAccess {
-  private static final Pattern INDEX = Pattern.compile("[-+]?\\d{1,9}");
 
   private JsonAccess() {}
 
@@ -69,8 +68,7 @@ public final class JsonAccess {
     String of = "(" + type + ") ";
     SqlType value = type.equals("json") ? SqlType.JSON : SqlType.JSONB;
     registry.strict(
-        type + "_typeof" + of + "text",
-        (a, _) -> JsonFunctions.typeName(JsonText.check(text(a, 0))));
+        type + "_typeof" + of + "text", (a, _) -> JsonText.typeName(JsonText.check(text(a, 0))));
     registry.strict(
         type + "_array_length" + of + "int4",
         (a, _) -> elements(text(a, 0), "get array length of").count());
@@ -94,18 +92,13 @@ public final class JsonAccess {
                 .iterator());
   }
 
-  /// A step of a path as the place in an array; null if it is no number.
-  public static @Nullable Integer index(String step) {
-    return INDEX.matcher(step).matches() ? Integer.valueOf(step) : null;
-  }
-
   private static @Nullable String path(String json, List<@Nullable Object> steps) {
     String current = json.strip();
     for (Object step : steps) {
       if (current == null || !(step instanceof String name)) {
         return null;
       }
-      Integer index = JsonParts.isArray(current) ? index(name) : null;
+      Integer index = JsonParts.isArray(current) ? JsonbReader.index(name) : null;
       current = index == null ? field(current, name) : element(current, index);
     }
     return current;

@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.json.JsonText;
+import io.massifdb.expression.json.JsonbReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,7 @@ record JsonEdit(Action action, List<@Nullable Object> path, Object value) {
       throw badStep(SqlState.NULL_VALUE_NOT_ALLOWED, depth, "null");
     }
     return switch (node) {
-      case Map<?, ?> object -> inObject(JsonFunctions.copy(object), step, depth);
+      case Map<?, ?> object -> inObject(JsonText.copy(object), step, depth);
       case List<?> array -> inArray(new ArrayList<>(array), step, depth);
       default -> node;
     };
@@ -97,7 +98,7 @@ record JsonEdit(Action action, List<@Nullable Object> path, Object value) {
   }
 
   private Object inArray(List<Object> array, String step, int depth) {
-    Integer index = JsonAccess.index(step);
+    Integer index = JsonbReader.index(step);
     if (index == null) {
       throw badStep(
           SqlState.INVALID_TEXT_REPRESENTATION, depth, "not an integer: \"" + step + "\"");

@@ -13,14 +13,13 @@ import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.datatype.hstore.Hstore;
 import io.massifdb.expression.datetime.DateStyle;
+import io.massifdb.expression.datetime.DateTimeFormat;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.json.JsonText;
-import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
-import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.Work;
@@ -52,17 +51,6 @@ public final class JsonFunctions {
     registry.lax("array_set(jsonb,jsonb,variadic any) jsonb", (a, _) -> JsonSubscripts.set(a));
     registry.strict(
         "jsonb_pretty(jsonb) text", (a, _) -> JsonPretty.write(JsonText.parse(text(a, 0))));
-  }
-
-  public static String typeName(Object value) {
-    return switch (value) {
-      case Map<?, ?> _ -> "object";
-      case List<?> _ -> "array";
-      case String _ -> "string";
-      case Numeric _ -> "number";
-      case Boolean _ -> "boolean";
-      default -> "null";
-    };
   }
 
   private static void registerMakers(FunctionRegistry registry, String type) {
@@ -212,7 +200,7 @@ public final class JsonFunctions {
         JsonText.quote(
             out,
             switch (type.kind()) {
-              case DATE -> TextFormat.formatDate((Long) value, DateStyle.DEFAULT);
+              case DATE -> DateTimeFormat.formatDate((Long) value, DateStyle.DEFAULT);
               case TIMESTAMP -> stamp((Long) value, null);
               case TIMESTAMPTZ -> stamp((Long) value, context.timeZone());
               default -> TextFormat.format(value, type, context);
@@ -225,7 +213,7 @@ public final class JsonFunctions {
   /// ISO 8601, whatever the session's style.
   private static String stamp(long micros, @Nullable Zone zone) {
     String text =
-        TextFormat.formatTimestamp(micros, zone, DateStyle.DEFAULT).replaceFirst(" ", "T");
+        DateTimeFormat.formatTimestamp(micros, zone, DateStyle.DEFAULT).replaceFirst(" ", "T");
     return text.replaceFirst("([+-]\\d+)( BC)?$", "$1:00$2");
   }
 
@@ -280,8 +268,8 @@ public final class JsonFunctions {
 
   private static Object concatenate(Object left, Object right) {
     if (left instanceof Map<?, ?> a && right instanceof Map<?, ?> b) {
-      Map<String, Object> merged = copy(a);
-      merged.putAll(copy(b));
+      Map<String, Object> merged = JsonText.copy(a);
+      merged.putAll(JsonText.copy(b));
       return merged;
     }
     List<Object> joined = new ArrayList<>();
@@ -295,19 +283,10 @@ public final class JsonFunctions {
     return joined;
   }
 
-  public static Map<String, Object> copy(Map<?, ?> object) {
-    Map<String, Object> copy = JsonText.newObject();
-    for (Map.Entry<?, ?> entry : object.entrySet()) {
-      LongLoop.turn(copy.size());
-      copy.put((String) entry.getKey(), value(new Object[] {entry.getValue()}, 0));
-    }
-    return copy;
-  }
-
   private static String remove(String json, Object key) {
     Object root = JsonText.parse(json);
     if (root instanceof Map<?, ?> object && key instanceof String) {
-      Map<String, Object> copy = copy(object);
+      Map<String, Object> copy = JsonText.copy(object);
       copy.remove(key);
       return JsonText.write(copy);
     }

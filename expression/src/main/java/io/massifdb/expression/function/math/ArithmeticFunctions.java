@@ -4,12 +4,10 @@ import static io.massifdb.expression.function.Arguments.integer;
 import static io.massifdb.expression.function.Arguments.numeric;
 import static io.massifdb.expression.function.Arguments.real;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.NumericArithmetic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// The operators `+ - * / % ^`, their unary forms, and the bit operators.
 public final class ArithmeticFunctions {
   private ArithmeticFunctions() {}
-
-  public static SqlException divisionByZero() {
-    return new SqlException(SqlState.DIVISION_BY_ZERO, "division by zero");
-  }
 
   public static void register(FunctionRegistry registry) {
     registerIntegers(registry);
@@ -37,52 +31,32 @@ public final class ArithmeticFunctions {
           String result = types.get(Math.max(left, right));
           registry.strict(
               operator + "(" + types.get(left) + "," + types.get(right) + ") " + result,
-              (a, site) -> compute(operator, integer(a, 0), integer(a, 1), site.result()));
+              (a, site) ->
+                  CheckedArithmetic.compute(operator, integer(a, 0), integer(a, 1), site.result()));
         }
       }
     }
     for (String type : types) {
       String pair = "(" + type + "," + type + ") " + type;
       registry.strict(
-          "%" + pair, (a, site) -> compute('%', integer(a, 0), integer(a, 1), site.result()));
+          "%" + pair,
+          (a, site) -> CheckedArithmetic.compute('%', integer(a, 0), integer(a, 1), site.result()));
       registry.strict(
-          "mod" + pair, (a, site) -> compute('%', integer(a, 0), integer(a, 1), site.result()));
+          "mod" + pair,
+          (a, site) -> CheckedArithmetic.compute('%', integer(a, 0), integer(a, 1), site.result()));
       String single = "(" + type + ") " + type;
-      registry.strict("-" + single, (a, site) -> compute('-', 0, integer(a, 0), site.result()));
+      registry.strict(
+          "-" + single,
+          (a, site) -> CheckedArithmetic.compute('-', 0, integer(a, 0), site.result()));
       registry.strict("+" + single, (a, _) -> integer(a, 0));
       for (String name : List.of("abs", "@")) {
         registry.strict(
             name + single,
             (a, site) ->
-                integer(a, 0) < 0 ? compute('-', 0, integer(a, 0), site.result()) : integer(a, 0));
+                integer(a, 0) < 0
+                    ? CheckedArithmetic.compute('-', 0, integer(a, 0), site.result())
+                    : integer(a, 0));
       }
-    }
-  }
-
-  /// One integer operation with its range check.
-  public static Long compute(char operator, long x, long y, SqlType type) {
-    try {
-      long value =
-          switch (operator) {
-            case '+' -> Math.addExact(x, y);
-            case '-' -> Math.subtractExact(x, y);
-            case '*' -> Math.multiplyExact(x, y);
-            case '/' -> {
-              if (y == 0) {
-                throw divisionByZero();
-              }
-              yield Math.divideExact(x, y);
-            }
-            default -> {
-              if (y == 0) {
-                throw divisionByZero();
-              }
-              yield x % y;
-            }
-          };
-      return Casts.checkedInteger(value, type);
-    } catch (ArithmeticException _) {
-      throw Casts.integerOutOfRange(type);
     }
   }
 
@@ -90,13 +64,13 @@ public final class ArithmeticFunctions {
     for (char operator : new char[] {'+', '-', '*', '/'}) {
       registry.strict(
           operator + "(float8,float8) float8",
-          (a, _) -> floating(operator, real(a, 0), real(a, 1)));
+          (a, _) -> CheckedArithmetic.floating(operator, real(a, 0), real(a, 1)));
       registry.strict(
           operator + "(float4,float8) float8",
-          (a, _) -> floating(operator, real(a, 0), real(a, 1)));
+          (a, _) -> CheckedArithmetic.floating(operator, real(a, 0), real(a, 1)));
       registry.strict(
           operator + "(float8,float4) float8",
-          (a, _) -> floating(operator, real(a, 0), real(a, 1)));
+          (a, _) -> CheckedArithmetic.floating(operator, real(a, 0), real(a, 1)));
       registry.strict(
           operator + "(float4,float4) float4", (a, _) -> single(operator, real(a, 0), real(a, 1)));
     }
@@ -109,51 +83,16 @@ public final class ArithmeticFunctions {
     }
   }
 
-  /// One float8 operation with PostgreSQL's checks for overflow and underflow.
-  public static double floating(char operator, double x, double y) {
-    double value =
-        switch (operator) {
-          case '+' -> x + y;
-          case '-' -> x - y;
-          case '*' -> x * y;
-          default -> {
-            if (y == 0 && !Double.isNaN(x)) {
-              throw divisionByZero();
-            }
-            yield x / y;
-          }
-        };
-    if (Double.isInfinite(value) && !Double.isInfinite(x) && !Double.isInfinite(y)) {
-      throw overflow();
-    }
-    boolean underflow =
-        value == 0
-            && ((operator == '*' && x != 0 && y != 0)
-                || (operator == '/' && x != 0 && !Double.isInfinite(y)));
-    if (underflow) {
-      throw underflow();
-    }
-    return value;
-  }
-
   private static double single(char operator, double x, double y) {
-    double wide = floating(operator, x, y);
+    double wide = CheckedArithmetic.floating(operator, x, y);
     float value = (float) wide;
     if (Float.isInfinite(value) && !Double.isInfinite(wide)) {
-      throw overflow();
+      throw CheckedArithmetic.overflow();
     }
     if (value == 0 && wide != 0) {
-      throw underflow();
+      throw CheckedArithmetic.underflow();
     }
     return value;
-  }
-
-  static SqlException overflow() {
-    return new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value out of range: overflow");
-  }
-
-  static SqlException underflow() {
-    return new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "value out of range: underflow");
   }
 
   private static void registerNumerics(FunctionRegistry registry) {

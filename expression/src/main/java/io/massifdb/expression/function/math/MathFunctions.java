@@ -9,11 +9,11 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.Flag;
-import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import io.massifdb.kvapi.admission.Work;
@@ -100,7 +100,7 @@ public final class MathFunctions {
           return value;
         }
       }
-      throw ArithmeticFunctions.overflow();
+      throw CheckedArithmetic.overflow();
     }
     return value;
   }
@@ -133,7 +133,7 @@ public final class MathFunctions {
         (a, _) -> {
           double value = checked(Math.exp(real(a, 0)), real(a, 0));
           if (value == 0 && !Double.isInfinite(real(a, 0))) {
-            throw ArithmeticFunctions.underflow();
+            throw CheckedArithmetic.underflow();
           }
           return value;
         });
@@ -178,7 +178,7 @@ public final class MathFunctions {
     }
     double value = checked(Math.pow(base, exponent), base, exponent);
     if (value == 0 && base != 0 && !Double.isInfinite(base) && !Double.isInfinite(exponent)) {
-      throw ArithmeticFunctions.underflow();
+      throw CheckedArithmetic.underflow();
     }
     return value;
   }
@@ -369,9 +369,9 @@ public final class MathFunctions {
 
   private static Long fit(BigInteger value, SqlType type) {
     if (value.bitLength() > 63) {
-      throw Casts.integerOutOfRange(type);
+      throw CheckedArithmetic.integerOutOfRange(type);
     }
-    return Casts.checkedInteger(value.longValue(), type);
+    return CheckedArithmetic.checkedInteger(value.longValue(), type);
   }
 
   private static void registerBuckets(FunctionRegistry registry) {

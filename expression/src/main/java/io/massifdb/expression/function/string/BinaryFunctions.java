@@ -10,7 +10,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.datatype.scalar.ByteaType;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
@@ -295,7 +295,7 @@ public final class BinaryFunctions {
 
   private static byte[] decode(String text, String name) {
     return switch (name.toLowerCase(Locale.ROOT)) {
-      case "hex" -> TextParser.parseHex(text);
+      case "hex" -> ByteaType.parseHex(text);
       case "base64" -> {
         try {
           yield Base64.getDecoder().decode(text.replaceAll("[ \\t\\r\\n]", ""));
@@ -307,7 +307,7 @@ public final class BinaryFunctions {
               "Input data is missing padding, is truncated, or is otherwise corrupted.");
         }
       }
-      case "escape" -> TextParser.parseBytes(text);
+      case "escape" -> ByteaType.parseBytes(text);
       default -> throw unknownEncoding(name);
     };
   }

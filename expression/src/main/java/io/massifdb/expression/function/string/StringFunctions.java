@@ -20,6 +20,7 @@ import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.Surrogates;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import java.nio.charset.StandardCharsets;
@@ -75,7 +76,7 @@ public final class StringFunctions {
   private static void registerMeasures(FunctionRegistry registry) {
     for (String name : List.of("length", "char_length", "character_length")) {
       registry.strict(name + "(text) int4", (a, _) -> length(text(a, 0)));
-      registry.strict(name + "(bpchar) int4", (a, _) -> length(Casts.stripBlanks(text(a, 0))));
+      registry.strict(name + "(bpchar) int4", (a, _) -> length(Texts.stripBlanks(text(a, 0))));
     }
     for (String name : List.of("octet_length", "bit_length")) {
       long factor = name.startsWith("bit") ? 8 : 1;
@@ -151,23 +152,9 @@ public final class StringFunctions {
     if (delimiter.isEmpty()) {
       return field == 1 || field == -1 ? text : "";
     }
-    List<String> parts = split(text, delimiter);
+    List<String> parts = Texts.split(text, delimiter);
     long index = field > 0 ? field - 1L : parts.size() + (long) field;
     return index >= 0 && index < parts.size() ? parts.get((int) index) : "";
-  }
-
-  public static List<String> split(String text, String delimiter) {
-    List<String> parts = new ArrayList<>();
-    int from = 0;
-    for (int at = LongTexts.indexOf(text, delimiter, 0);
-        at >= 0;
-        at = LongTexts.indexOf(text, delimiter, from)) {
-      Headroom.requireNext(parts.size());
-      parts.add(text.substring(from, at));
-      from = at + delimiter.length();
-    }
-    parts.add(text.substring(from));
-    return parts;
   }
 
   private static String overlay(String text, String replacement, int start, int count) {
@@ -271,39 +258,19 @@ public final class StringFunctions {
     return part(points, start, end);
   }
 
-  /// Maps one character to one, as C.UTF-8 does: ß stays ß.
-  private static String mapCase(String text, IntUnaryOperator mapping) {
-    StringBuilder out = new StringBuilder(text.length());
-    for (int at = 0, count = 0; at < text.length(); count++) {
-      LongLoop.turn(count);
-      int point = text.codePointAt(at);
-      out.appendCodePoint(mapping.applyAsInt(point));
-      at += Character.charCount(point);
-    }
-    return out.toString();
-  }
-
-  public static String lower(String text) {
-    return mapCase(text, Character::toLowerCase);
-  }
-
-  public static String upper(String text) {
-    return mapCase(text, Character::toUpperCase);
-  }
-
   /// Folds case by the collation of a call.
   public static String lower(String text, Function.CallSite site) {
     Collation collation = site.arguments().getFirst().collation();
     return collation != null
         ? collation.lower(text)
-        : mapCase(text, forLetters(Character::toLowerCase, site));
+        : Texts.mapCase(text, forLetters(Character::toLowerCase, site));
   }
 
   private static String upper(String text, Function.CallSite site) {
     Collation collation = site.arguments().getFirst().collation();
     return collation != null
         ? collation.upper(text)
-        : mapCase(text, forLetters(Character::toUpperCase, site));
+        : Texts.mapCase(text, forLetters(Character::toUpperCase, site));
   }
 
   private static IntUnaryOperator forLetters(IntUnaryOperator mapping, Function.CallSite site) {

@@ -3,7 +3,6 @@ package io.massifdb.expression.function.system;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.Flag;
-import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.datetime.ZoneState;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
@@ -11,6 +10,7 @@ import io.massifdb.expression.text.SearchedText;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.RecordValue;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -107,7 +107,7 @@ public final class CatalogSetSignatures {
       }
     }
     BigDecimal bytes =
-        TextParser.parseNumeric(match.group(1))
+        NumberText.parseNumeric(match.group(1))
             .value()
             .multiply(BigDecimal.valueOf(1L << (10 * unit)));
     try {

@@ -5,7 +5,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.TermQuery;
 import io.massifdb.expression.inverted.TermScheme;
-import io.massifdb.expression.search.Dictionary;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -89,10 +89,7 @@ public final class TrigramTerms implements TermScheme {
   /// The trigrams of every text that has this piece, at whose ends words may go on.
   private static TermQuery containing(String piece) {
     int[] points =
-        Dictionary.lowerCase(piece)
-            .codePoints()
-            .map(it -> Trigrams.isOfWord(it) ? it : ' ')
-            .toArray();
+        Texts.lower(piece).codePoints().map(it -> Trigrams.isOfWord(it) ? it : ' ').toArray();
     List<TermQuery> terms = new ArrayList<>();
     for (int i = 1; i < points.length; i++) {
       boolean afterBlank = points[i - 1] == ' ';

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
-import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.LegacyChecksum;
 import io.massifdb.expression.text.LongTexts;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.kvapi.admission.Work;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -24,7 +24,7 @@ record Trigrams(int[] all, BitSet wordStarts) {
     Headroom.require(16L * text.length());
     IntStream.Builder all = IntStream.builder();
     BitSet starts = new BitSet();
-    int[] points = LongTexts.codePoints(Dictionary.lowerCase(text));
+    int[] points = LongTexts.codePoints(Texts.lower(text));
     int count = 0;
     int first = ' ';
     int second = ' ';

@@ -99,7 +99,7 @@ record ResultShape(List<SqlType> columns, SqlType result, boolean whole, DomainC
         whole ? (RecordValue) values[0] : new RecordValue(columns, Arrays.asList(values));
     RowType row = result.row();
     RecordValue converted =
-        record == null || row == null ? record : row.convert(record, false, context);
+        record == null || row == null ? record : Casts.castRow(record, row, false, context);
     rowChecks.check(converted, context);
     return converted;
   }

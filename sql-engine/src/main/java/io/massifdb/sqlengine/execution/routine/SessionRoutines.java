@@ -16,7 +16,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.tree.RoutineFunctions;
+import io.massifdb.expression.registry.Polymorphism;
 import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Accumulator;
@@ -182,8 +182,7 @@ public final class SessionRoutines implements RoutinePort {
               ? given
               : Derivation.inherited(
                   collation,
-                  RoutineFunctions.instantiated(
-                      parameter.type(), routine.inputTypes(), arguments)));
+                  Polymorphism.instantiated(parameter.type(), routine.inputTypes(), arguments)));
     }
     // A stored call knows the result's type as it was then.
     boolean declared =

@@ -10,8 +10,8 @@ import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.function.OperatorFunctions;
 import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.Polymorphism;
 import io.massifdb.expression.registry.ResolvedFunction;
-import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.Footprint;
 import io.massifdb.expression.vector.Accumulator;
@@ -54,7 +54,7 @@ final class UserAccumulator implements Accumulator {
   UserAccumulator(RoutineDescriptor aggregate, CallSite site, SessionRoutines routines) {
     AggregateParts parts = requireNonNull(aggregate.body().aggregate());
     EvaluationContext context = site.context();
-    state = RoutineFunctions.instantiated(parts.state(), aggregate.inputTypes(), site.arguments());
+    state = Polymorphism.instantiated(parts.state(), aggregate.inputTypes(), site.arguments());
     List<SqlType> all = new ArrayList<>(site.arguments());
     all.addFirst(state);
     transition = step(parts.transition(), new CallSite(context, all, state), routines);

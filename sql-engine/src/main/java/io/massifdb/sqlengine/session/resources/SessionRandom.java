@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.session.resources;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datatype.TextFormat;
+import io.massifdb.expression.value.NumberText;
 import io.massifdb.kvapi.seam.RandomSource;
 
 /**
@@ -27,7 +27,7 @@ final class SessionRandom {
     if (!(Math.abs(seed) <= 1)) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
-          "setseed parameter " + TextFormat.formatDouble(seed) + " is out of allowed range [-1,1]");
+          "setseed parameter " + NumberText.formatDouble(seed) + " is out of allowed range [-1,1]");
     }
     long bits = (long) ((0x1.0p52 - 1) * seed) + GOLDEN;
     first = mixed(bits);

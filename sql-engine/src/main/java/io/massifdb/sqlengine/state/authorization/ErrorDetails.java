@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.state.authorization;
 
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.ShownValues;
@@ -24,7 +23,7 @@ public final class ErrorDetails {
     }
     TableDescriptor table = rights.catalog().table(shown.tableId()).orElse(null);
     return table != null
-        && !RowSecurity.restricts(table, rights)
+        && !rights.isSubjectToPolicies(table)
         && shown.columnIds().stream().allMatch(id -> rights.mayOnColumn("select", table, id));
   }
 }

@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.statement.copy;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.ddl.Names;
@@ -83,7 +82,7 @@ public final class CopyRunner {
     String text = sql.toString();
     PlannedStatement plan = executor.plans().of(text, types);
     executor.requireRights(plan);
-    if (RowSecurity.restricts(table, session.user().rights())) {
+    if (session.user().rights().isSubjectToPolicies(table)) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "COPY FROM not supported with row-level security",

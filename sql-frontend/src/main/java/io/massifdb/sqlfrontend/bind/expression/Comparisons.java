@@ -9,6 +9,7 @@ import io.massifdb.expression.call.AsciiFunctions;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -63,7 +64,9 @@ public final class Comparisons {
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
     // Calcite would take the equality of areas for that of values.
     SqlOperator known =
-        resolved.arguments().getFirst().kind().isUnordered() ? null : Operators.binary(name);
+        DataTypes.of(resolved.arguments().getFirst().kind()).isOrdered()
+            ? Operators.binary(name)
+            : null;
     Function function =
         AsciiFunctions.under(binding.codePointCollations().of(values), resolved.function());
     return known == null

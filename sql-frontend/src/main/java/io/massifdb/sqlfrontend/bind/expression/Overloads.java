@@ -12,8 +12,8 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.FunctionResolver;
 import io.massifdb.expression.registry.ResolvedFunction;
-import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -111,7 +111,7 @@ final class Overloads {
 
   private @Nullable ResolvedFunction resolve(List<Function> functions) {
     try {
-      return RoutineFunctions.choose(functions, actual);
+      return FunctionResolver.resolve(functions, actual);
     } catch (SqlException e) {
       throw e.state().equals(SqlState.AMBIGUOUS_FUNCTION) && !functions.getFirst().isOperator()
           ? ambiguous()

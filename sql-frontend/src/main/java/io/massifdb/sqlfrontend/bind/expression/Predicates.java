@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.expression.datatype.CommonType;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -98,7 +99,7 @@ final class Predicates {
         "IN", in.negated() ? "<>" : "=", all.getFirst(), all.getLast(), expressions.scope());
     SqlType common =
         Comparisons.isConstructor(all.getFirst()) ? null : CommonType.of(Value.types(all));
-    if (common != null && !common.kind().isUnordered()) {
+    if (common != null && DataTypes.of(common.kind()).isOrdered()) {
       var _ = Comparisons.resolve("=", List.of(common, common), in.position());
       List<RexNode> operands =
           expressions.coercion().implicit(all, Collections.nCopies(all.size(), common));

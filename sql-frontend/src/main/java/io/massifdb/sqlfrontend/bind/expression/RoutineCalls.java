@@ -15,6 +15,7 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.Polymorphism;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.Derivation;
@@ -186,8 +187,7 @@ final class RoutineCalls {
               converted(
                   values.get(i),
                   Derivation.inherited(
-                      collation,
-                      RoutineFunctions.instantiated(declared.get(i), declared, actual))));
+                      collation, Polymorphism.instantiated(declared.get(i), declared, actual))));
         }
       }
       boolean array = match.spreads() && place == match.parameters().size() - 1;
@@ -267,7 +267,7 @@ final class RoutineCalls {
   }
 
   private SqlType result(RoutineDescriptor routine, List<SqlType> types) {
-    SqlType result = RoutineFunctions.instantiated(routine.result(), routine.inputTypes(), types);
+    SqlType result = Polymorphism.instantiated(routine.result(), routine.inputTypes(), types);
     if (result.kind() == TypeKind.TRIGGER) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "trigger functions can only be called as triggers");

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 import com.google.common.collect.ImmutableSet;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.tree.SortItem;
@@ -21,7 +22,7 @@ public final class SortKeys {
   }
 
   private static void require(SqlType type, String operator) {
-    if ((type.isArray() ? type.elementType() : type).kind().isUnordered()) {
+    if (!DataTypes.of((type.isArray() ? type.elementType() : type).kind()).isOrdered()) {
       throw new SqlException(
           SqlState.UNDEFINED_FUNCTION,
           "could not identify an " + operator + " operator for type " + type.displayName());

@@ -65,7 +65,7 @@ final class SetExpansion {
     Function function = set.function().function();
     Function rows =
         RoutineFunctions.idOf(function) != 0
-            ? RoutineFunctions.asArray(function)
+            ? FunctionLibrary.asArray(function)
             : FunctionLibrary.resolveOrThrow(
                     FunctionLibrary.asArray(name), set.function().arguments())
                 .function();

@@ -102,7 +102,7 @@ public final class TablePolicies {
     Owner owner = access.owner();
 
     Rights role = user == null || owner == null ? user : user.ofViewOwner(owner);
-    boolean restricts = role != null && RowSecurity.restricts(today, role);
+    boolean restricts = role != null && role.isSubjectToPolicies(today);
     scope.binding().user().note(new Access.OnPolicies(table.id(), table.name(), restricts));
     return role != null && restricts
         ? new TablePolicies(table, schema, security.policies(), role, access, scope)
@@ -126,7 +126,7 @@ public final class TablePolicies {
     Set<List<Policy>> applied = new HashSet<>();
     for (Policy.Command command : commands) {
       // A policy FOR ALL is tested once.
-      if (applied.add(Each.filter(policies, it -> it.governs(command, role)))) {
+      if (applied.add(Each.filter(policies, it -> it.governs(command, role::has)))) {
         conditions.addAll(conditions(command, false, rows.columns()).values());
       }
     }
@@ -209,7 +209,7 @@ public final class TablePolicies {
     List<RexNode> permissive = new ArrayList<>();
     for (Policy policy : policies) {
       String sql = ofNewRow && policy.checkSql() != null ? policy.checkSql() : policy.usingSql();
-      if (sql != null && policy.governs(command, role)) {
+      if (sql != null && policy.governs(command, role::has)) {
         RexNode condition = bind(policy, sql, row);
         if (policy.permissive()) {
           permissive.add(condition);

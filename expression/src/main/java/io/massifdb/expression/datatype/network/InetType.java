@@ -2,42 +2,36 @@ package io.massifdb.expression.datatype.network;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.bytes.ByteReader;
 import io.massifdb.expression.bytes.ByteWriter;
-import io.massifdb.expression.datatype.TextParser;
+import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.codec.BinaryFormat;
+import io.massifdb.expression.datatype.DataType;
+import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.NetworkAddresses;
 import java.util.Arrays;
-import java.util.HexFormat;
-import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Texts of `inet`, `cidr` and `macaddr` to their bytes.
-public final class NetworkParser {
+/// `inet` and `cidr`; [NetworkAddresses] describes their values.
+public final class InetType implements DataType {
+  private static final int FAMILY_4 = 2;
+  private static final int FAMILY_6 = 3;
   private static final Pattern OCTETS = Pattern.compile("[0-9]{1,9}(\\.[0-9]{1,9}){0,3}");
   private static final Pattern WORD = Pattern.compile("[0-9a-fA-F]{1,4}");
   private static final Pattern BITS = Pattern.compile("[0-9]{1,3}");
-  private static final List<Pattern> HARDWARE =
-      List.of(
-          Pattern.compile("[0-9a-fA-F]{12}"),
-          Pattern.compile("([0-9a-fA-F]{1,2}:){5}[0-9a-fA-F]{1,2}"),
-          Pattern.compile("([0-9a-fA-F]{1,2}-){5}[0-9a-fA-F]{1,2}"),
-          Pattern.compile("[0-9a-fA-F]{6}[:-][0-9a-fA-F]{6}"),
-          Pattern.compile("[0-9a-fA-F]{4}([.-])[0-9a-fA-F]{4}\\1[0-9a-fA-F]{4}"));
 
-  private NetworkParser() {}
-
-  /// Throws 22P02.
-  ///
-  /// @param type `inet`, or `cidr` where hosts are refused and octets may be left out
-  public static byte[] parse(String text, SqlType type) {
+  /// A `cidr` refuses hosts, and its text may leave octets out.
+  @Override
+  public Object parse(String text, SqlType type, EvaluationContext context) {
     int slash = text.indexOf('/');
     String host = slash < 0 ? text : text.substring(0, slash);
     boolean network = type.kind() == TypeKind.CIDR;
     byte @Nullable [] given = host.contains(":") ? version6(host) : octets(host);
     if (given == null || (slash >= 0 && !BITS.matcher(text.substring(slash + 1)).matches())) {
-      throw TextParser.invalid(type, text);
+      throw type.invalidInput(text);
     }
     int size = host.contains(":") ? 16 : 4;
     int bits =
@@ -46,7 +40,7 @@ public final class NetworkParser {
             : network && size == 4 ? classBits(given) : 8 * size;
     // A host is written whole, a network as far as it reaches.
     if (bits > 8 * size || (!network && bits / 8 > given.length)) {
-      throw TextParser.invalid(type, text);
+      throw type.invalidInput(text);
     }
     byte[] address = Arrays.copyOf(given, size);
     if (network && !Arrays.equals(address, NetworkAddresses.masked(address, bits))) {
@@ -116,20 +110,45 @@ public final class NetworkParser {
     return out.toBytes();
   }
 
-  /// The 6 bytes of a `macaddr`. Throws 22P02.
-  public static byte[] parseHardware(String text, SqlType type) {
-    String trimmed = text.trim();
-    if (HARDWARE.stream().noneMatch(form -> form.matcher(trimmed).matches())) {
-      throw TextParser.invalid(type, text);
+  @Override
+  public String format(Object value, SqlType type, EvaluationContext context) {
+    return NetworkAddresses.format((byte[]) value, type.kind() == TypeKind.CIDR);
+  }
+
+  /// Writes the family, the bits, whether it is a cidr, the number of bytes, and the address.
+  @Override
+  public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
+    byte[] datum = (byte[]) value;
+    byte[] address = NetworkAddresses.address(datum);
+    out.writeByte(address.length == 4 ? FAMILY_4 : FAMILY_6);
+    out.writeByte(NetworkAddresses.bits(datum));
+    out.writeByte(type.kind() == TypeKind.CIDR ? 1 : 0);
+    out.writeByte(address.length);
+    out.writeBytes(address);
+  }
+
+  @Override
+  public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
+    int family = in.readByte();
+    int bits = in.readByte() & 0xff;
+    in.readByte();
+    int size = in.readByte();
+    boolean known = (family == FAMILY_4 && size == 4) || (family == FAMILY_6 && size == 16);
+    if (!known || bits > 8 * size) {
+      throw BinaryFormat.malformed(
+          "invalid address in external \"" + type.displayName() + "\" value");
     }
-    byte[] address = new byte[6];
-    String[] parts = trimmed.split("[:-]", -1);
-    if (parts.length == 6) {
-      for (int i = 0; i < 6; i++) {
-        address[i] = (byte) Integer.parseInt(parts[i], 16);
-      }
-      return address;
+    byte[] address = in.readBytes(size);
+    if (type.kind() == TypeKind.CIDR
+        && !Arrays.equals(address, NetworkAddresses.masked(address, bits))) {
+      throw BinaryFormat.malformed("invalid external \"cidr\" value");
     }
-    return HexFormat.of().parseHex(trimmed.replaceAll("[.:-]", ""));
+    return NetworkAddresses.of(address, bits);
+  }
+
+  @Override
+  public Object convert(
+      Object value, SqlType from, SqlType to, boolean explicit, EvaluationContext context) {
+    return to.kind() == TypeKind.CIDR ? NetworkAddresses.network((byte[]) value) : value;
   }
 }

@@ -6,31 +6,27 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Lsns;
 
-/// `refcursor`: the name of a cursor.
-public final class CursorNameType implements DataType {
+/// `pg_lsn`, a position in a change stream.
+public final class LsnType implements DataType {
   @Override
   public Object parse(String text, SqlType type, EvaluationContext context) {
-    return text;
+    return Lsns.datum(Lsns.parse(text));
   }
 
   @Override
   public String format(Object value, SqlType type, EvaluationContext context) {
-    return (String) value;
+    return Lsns.format(Lsns.number((byte[]) value));
   }
 
   @Override
   public void send(ByteWriter out, Object value, SqlType type, TextEncoding encoding) {
-    out.writeBytes(encoding.encode((String) value));
+    out.writeBytes((byte[]) value);
   }
 
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
-    return encoding.decode(in.readBytes(in.remaining()));
-  }
-
-  @Override
-  public boolean isOrdered() {
-    return false;
+    return in.readBytes(8);
   }
 }
