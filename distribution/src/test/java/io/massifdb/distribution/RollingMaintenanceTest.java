@@ -78,7 +78,7 @@ class RollingMaintenanceTest {
 
       roll(nodes, bank, null, 0, 1, 2);
 
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 11 is active");
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 12 is active");
       report("finalize", bank);
       bank.check();
       assertThat(errors).isEmpty();
@@ -104,7 +104,7 @@ class RollingMaintenanceTest {
   private void finalizeWithoutThirdNode(RealNodes nodes, Path previous) throws Exception {
     try (PooledBank bank = new PooledBank(nodes.url())) {
       nodes.terminate(2);
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 11 is active");
+      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 12 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
       nodes.relaunch(2, previous);
@@ -117,7 +117,7 @@ class RollingMaintenanceTest {
       stopAtOnce(nodes, 0, 1, 2);
       assertThat(nodes.relaunch(1, previous).waitFor()).isEqualTo(1);
       assertThat(nodes.logOf(1))
-          .contains("has format version 11, and this build reads versions up to 6");
+          .contains("has format version 12, and this build reads versions up to 6");
       assertThat(errors).isEmpty();
     }
   }

@@ -87,7 +87,10 @@ public enum FormatFeature {
   ANNOUNCED_COMMITS(11),
 
   /// Every session holds a weak lock on its database, by which a COPY knows that it is alone.
-  SESSION_PRESENCE(11);
+  SESSION_PRESENCE(11),
+
+  /// Index jobs have the same records as other jobs, so users can pause and cancel them.
+  INDEX_JOBS(12);
 
   private final int version;
 

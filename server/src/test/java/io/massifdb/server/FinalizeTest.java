@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -91,6 +92,52 @@ class FinalizeTest {
   }
 
   @Test
+  void anIndexJobOfTheOlderFormatIsFinishedByAnotherNode(@TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-11.zip"), directory);
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement();
+        Connection writer = cluster.connect(1, "massif");
+        Connection builder = cluster.connect(2, "massif")) {
+      statement.execute("CREATE TABLE notes AS SELECT 1 AS id");
+      writer.setAutoCommit(false);
+      writer.createStatement().execute("INSERT INTO notes VALUES (2)");
+      var _ =
+          Thread.startVirtualThread(() -> {
+            try {
+              builder.createStatement().execute("CREATE INDEX CONCURRENTLY ON notes (id)");
+            } catch (SQLException _) {
+              // Its node stops.
+            }
+          });
+      String job = awaitIndexJob(statement, "running");
+      assertThatThrownBy(() -> statement.execute("CANCEL JOB " + job))
+          .hasMessageContaining("before the upgrade was finalized");
+
+      cluster.node(2).close();
+      statement.execute("SET CLUSTER SETTING version = '12'");
+      writer.commit();
+      assertThat(awaitIndexJob(statement, "succeeded")).isEqualTo(job);
+    }
+  }
+
+  private static String awaitIndexJob(Statement statement, String status) throws Exception {
+    while (true) {
+      try (ResultSet job =
+          statement.executeQuery(
+              "SELECT job_id FROM massif_internal.massif_jobs WHERE table_name = 'public.notes'"
+                  + " AND status = '"
+                  + status
+                  + "'")) {
+        if (job.next()) {
+          return job.getString(1);
+        }
+      }
+      Thread.sleep(100);
+    }
+  }
+
+  @Test
   void theConversionOfAPublishedTableWaits(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);
@@ -129,7 +176,7 @@ class FinalizeTest {
       assertThat(Main.run("node", "finalize", "--rpc", cluster.node(1).rpcAddress())).isZero();
 
       NodeProcess back = cluster.restart(2);
-      assertThat(formats(directory)).containsExactly("11", "11", "11");
+      assertThat(formats(directory)).containsExactly("12", "12", "12");
       assertThat(Objects.requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
           .hasSeconds(9);
     }

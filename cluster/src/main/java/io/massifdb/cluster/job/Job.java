@@ -14,6 +14,7 @@ public record Job(
     JobKind kind,
     String description,
     String owner,
+    Target target,
     long startedMillis,
     JobStatus status,
     Claim claim,
@@ -21,6 +22,11 @@ public record Job(
     boolean committed,
     Outcome outcome) {
   private static final int TEXT_MAX = 4096;
+
+  /// The index on which a job works. The owner of its table may see and control the job.
+  public record Target(long tableId, int indexId) {
+    public static final Target NONE = new Target(0, 0);
+  }
 
   /**
    * Who runs the job.
@@ -68,11 +74,12 @@ public record Job(
         definition.kind(),
         cut(definition.description()),
         definition.owner(),
+        definition.target(),
         nowMillis,
         JobStatus.RUNNING,
         Claim.NONE,
         JobProgress.NONE,
-        false,
+        definition.kind().isIrreversible(),
         Outcome.NONE);
   }
 
@@ -126,6 +133,7 @@ public record Job(
         kind,
         description,
         owner,
+        target,
         startedMillis,
         newStatus,
         claim,
@@ -140,6 +148,7 @@ public record Job(
         kind,
         description,
         owner,
+        target,
         startedMillis,
         status,
         newClaim,
@@ -154,6 +163,7 @@ public record Job(
         kind,
         description,
         owner,
+        target,
         startedMillis,
         status,
         claim,
@@ -164,6 +174,16 @@ public record Job(
 
   Job asCommitted() {
     return new Job(
-        id, kind, description, owner, startedMillis, status, claim, progress, true, outcome);
+        id,
+        kind,
+        description,
+        owner,
+        target,
+        startedMillis,
+        status,
+        claim,
+        progress,
+        true,
+        outcome);
   }
 }

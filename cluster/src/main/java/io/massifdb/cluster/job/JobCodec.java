@@ -15,6 +15,8 @@ final class JobCodec {
         .setStatus(job.status().name())
         .setDescription(job.description())
         .setOwner(job.owner())
+        .setTableId(job.target().tableId())
+        .setIndexId(job.target().indexId())
         .setStartedMillis(job.startedMillis())
         .setNode(job.claim().node())
         .setEpoch(job.claim().epoch())
@@ -40,6 +42,7 @@ final class JobCodec {
           JobKind.valueOf(job.getKind()),
           job.getDescription(),
           job.getOwner(),
+          new Job.Target(job.getTableId(), job.getIndexId()),
           job.getStartedMillis(),
           JobStatus.valueOf(job.getStatus()),
           new Job.Claim(job.getNode(), job.getEpoch(), job.getClaimedUntilMillis()),

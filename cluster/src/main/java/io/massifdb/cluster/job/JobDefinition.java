@@ -14,7 +14,7 @@ import io.massifdb.expression.SqlState;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record JobDefinition(
-    long id, JobKind kind, String description, String owner, byte[] details) {
+    long id, JobKind kind, String description, String owner, Job.Target target, byte[] details) {
   private static final int DETAILS_BYTES_MAX = 4 << 20;
 
   public JobDefinition {
@@ -24,5 +24,9 @@ public record JobDefinition(
           "the job is too large: size %d, maximum size %d"
               .formatted(details.length, DETAILS_BYTES_MAX));
     }
+  }
+
+  public JobDefinition(long id, JobKind kind, String description, String owner, byte[] details) {
+    this(id, kind, description, owner, Job.Target.NONE, details);
   }
 }

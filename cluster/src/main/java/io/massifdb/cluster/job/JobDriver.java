@@ -1,6 +1,9 @@
 package io.massifdb.cluster.job;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.time.Duration;
@@ -38,6 +41,8 @@ final class JobDriver {
   private final AtomicLong checkpoints = new AtomicLong();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
   private volatile @Nullable JobRun current;
+  private volatile boolean paused;
+  private boolean attended;
   private int failures;
 
   JobDriver(Job claimed, JobStore store, JobRunner runner, Clock clock, Consumer<Job> finished) {
@@ -52,6 +57,61 @@ final class JobDriver {
   void start(Scheduler scheduler) {
     scheduler.spawn("job-claim", this::keepClaim);
     scheduler.spawnBackground("job", this::drive);
+  }
+
+  /// Runs the job on the thread of the statement that began it, and waits while it is paused.
+  /// Returns when the job has ended or runs elsewhere. Any failure reverts the job and is thrown as
+  /// it is, since the client decides whether to try again.
+  void attend(Job claimed, Scheduler scheduler, Runnable cancelled) {
+    attended = true;
+    scheduler.spawn("job-claim", this::keepClaim);
+    try {
+      for (Job job = claimed; job != null; job = renew(/* idle= */ false).orElse(null)) {
+        try {
+          if (job.status() == JobStatus.PAUSED) {
+            paused = true;
+            while (paused && !Pauses.await(clock, ended, Jobs.LOOK)) {
+              cancelled.run();
+            }
+          }
+          if (ended.isDone() || (job.status() != JobStatus.PAUSED && step(job))) {
+            return;
+          }
+        } catch (JobStoppedException _) {
+          // The record says what comes next.
+        }
+      }
+    } catch (RuntimeException e) {
+      revert(e);
+      throw e;
+    } finally {
+      ended.complete(true);
+    }
+  }
+
+  /// Cleans up even though the statement was cancelled. A node that stops leaves the job to others.
+  private void revert(RuntimeException failure) {
+    SqlException error = JobErrors.toFinal(failure);
+    if (ended.isDone() || JobErrors.toSql(failure).state().equals(SqlState.ADMIN_SHUTDOWN)) {
+      return;
+    }
+    try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+      var _ =
+          store
+              .update(id, job -> ours(job).with(JobStatus.REVERTING, Job.Outcome.failure(error)))
+              .map(this::step);
+    } catch (RuntimeException e) {
+      LOG.info("job is left to another node: id={}", id, e);
+    }
+  }
+
+  /// Returns the record with the newest progress, unless another node has claimed the job.
+  private Job ours(Job stored) {
+    if (stored.claim().epoch() != epoch) {
+      throw new JobStoppedException(id);
+    }
+    JobRun run = current;
+    return run == null ? stored : run.withReported(stored);
   }
 
   /** Completes when the job no longer runs here. */
@@ -70,6 +130,7 @@ final class JobDriver {
 
   /** Stops the run if the job's record no longer asks for it. */
   void notice(Job job) {
+    paused = job.status() == JobStatus.PAUSED;
     JobRun run = current;
     if (run != null && run.status() != job.status()) {
       run.stop();
@@ -86,6 +147,7 @@ final class JobDriver {
             .ifPresentOrElse(
                 this::notice,
                 () -> {
+                  paused = false;
                   JobRun run = current;
                   if (run != null) {
                     run.stop();
@@ -107,15 +169,12 @@ final class JobDriver {
     try {
       return store.update(
           id,
-          job -> {
-            if (job.claim().epoch() != epoch) {
-              throw new JobStoppedException(id);
-            }
-            return job.with(
-                idle && job.status() == JobStatus.PAUSED
-                    ? new Job.Claim(job.node(), epoch + 1, 0)
-                    : job.claim().until(until));
-          });
+          job ->
+              ours(job)
+                  .with(
+                      idle && job.status() == JobStatus.PAUSED
+                          ? new Job.Claim(job.node(), epoch + 1, 0)
+                          : job.claim().until(until)));
     } catch (JobStoppedException _) {
       return Optional.empty();
     }
@@ -173,13 +232,13 @@ final class JobDriver {
     return true;
   }
 
-  /** Throws the failure again if another attempt may get over it. */
+  /** Throws the failure again if another attempt may get over it, or if a statement attends. */
   private void fail(JobRun run, RuntimeException failure) {
     run.check();
     if (run.hasAdvanced()) {
       failures = 0;
     }
-    if (JobErrors.isTransient(failure) && failures < ATTEMPTS) {
+    if (attended || (JobErrors.isTransient(failure) && failures < ATTEMPTS)) {
       throw failure;
     }
     SqlException error = JobErrors.toFinal(failure);
@@ -199,7 +258,9 @@ final class JobDriver {
       if (e instanceof JobStoppedException || JobErrors.isTransient(e)) {
         throw e;
       }
-      LOG.warn("job could not clean up: id={}", id, e);
+      if (!JobErrors.toSql(e).state().equals(SqlState.QUERY_CANCELED)) {
+        LOG.warn("job could not clean up: id={}", id, e);
+      }
     }
   }
 
@@ -209,7 +270,7 @@ final class JobDriver {
         .update(
             id,
             stored -> {
-              Job job = run.owned(stored).with(status, outcome.at(now));
+              Job job = ours(run.owned(stored)).with(status, outcome.at(now));
               JobProgress progress = job.progress();
               return status == JobStatus.SUCCEEDED
                   ? job.with(new JobProgress(1, progress.rows(), progress.bytes()))

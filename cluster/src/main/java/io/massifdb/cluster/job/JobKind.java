@@ -3,5 +3,22 @@ package io.massifdb.cluster.job;
 /** What a resumable job does. Records hold the constant's name. */
 public enum JobKind {
   BACKUP,
-  RESTORE
+  RESTORE,
+  CREATE_INDEX,
+  DROP_INDEX;
+
+  /// Whether the job works on one index, which its [Job.Target] names.
+  public boolean isOnIndex() {
+    return this == CREATE_INDEX || this == DROP_INDEX;
+  }
+
+  /// Whether the job begins past its point of no return: it only completes a committed statement.
+  boolean isIrreversible() {
+    return this == DROP_INDEX;
+  }
+
+  /// The name that users see.
+  public String text() {
+    return name().replace('_', ' ');
+  }
 }

@@ -4,6 +4,7 @@ import io.massifdb.txnlayer.Transaction;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a {@link JobRunner}, and its access to the job's state. Each change checks in its
@@ -16,6 +17,7 @@ public final class JobRun {
   private final AtomicLong numbers;
   private volatile boolean stopped;
   private volatile boolean advanced;
+  private volatile @Nullable JobProgress reported;
 
   /**
    * @param numbers counts the checkpoints of all runs under this claim
@@ -28,6 +30,11 @@ public final class JobRun {
 
   public long id() {
     return job.id();
+  }
+
+  /// The job's record when this run began.
+  public Job job() {
+    return job;
   }
 
   /** Those of the {@link JobDefinition}. */
@@ -48,6 +55,21 @@ public final class JobRun {
       store.addCheckpoint(transaction, job, number, entry);
     });
     advanced = true;
+  }
+
+  /// Shows progress without a checkpoint. The next renewal of the claim stores it.
+  public void report(JobProgress progress) {
+    reported = progress;
+  }
+
+  Job withReported(Job stored) {
+    JobProgress progress = reported;
+    return progress == null ? stored : stored.with(progress);
+  }
+
+  /// Whether the run should end. Any thread may ask.
+  public boolean isStopped() {
+    return stopped;
   }
 
   /** Throws {@link JobStoppedException} if the run should end. It reads nothing. */

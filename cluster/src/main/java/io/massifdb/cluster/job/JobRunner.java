@@ -1,6 +1,9 @@
 package io.massifdb.cluster.job;
 
-/** The work of one {@link JobKind}. Both methods run at background priority, on any node. */
+/**
+ * The work of one {@link JobKind}. It runs on any node at background priority, or by {@link
+ * Jobs#run} on the thread of a statement.
+ */
 public interface JobRunner {
   /**
    * Does the work and returns a small result. It is called again after a crash, a pause or a
@@ -13,4 +16,9 @@ public interface JobRunner {
    * of no return. It is called again after a crash or a transient error.
    */
   void cleanUp(JobRun run);
+
+  /// Whether this node may claim a job whose claim has run out. It must not wait for locks.
+  default boolean mayTakeOver(Job job) {
+    return true;
+  }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.cluster.job;
 
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -21,13 +23,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
  * The stored state of resumable jobs, in the catalog's area: {@code 40} + id: the record of an
  * unfinished job, {@code 41} + kind: when one last succeeded, {@code 42} + id: details, followed by
- * epoch and number: checkpoints, {@code 43} + id: the record of a finished job. Thread-safe.
+ * epoch and number: checkpoints, {@code 43} + id: the record of a finished job. Index jobs that
+ * began before format version 12 are in {@link LegacyIndexJobs}. Thread-safe.
  */
 final class JobStore {
   private static final Key ACTIVE = Key.of(0x03, 0x40);
@@ -36,14 +40,23 @@ final class JobStore {
   private static final Key FINISHED = Key.of(0x03, 0x43);
   private static final Duration FINISHED_KEPT = Duration.ofDays(14);
   private static final int FINISHED_MAX = 1000;
+  private static final int FINISHED_INDEX_JOBS_MAX = 100;
 
   private final TransactionCoordinator transactions;
   private final JobTransactions records;
+  private final LegacyIndexJobs legacy;
+  private final Predicate<FormatFeature> formats;
 
   /** The unfinished jobs, and when a job of each kind last succeeded. */
   record Overview(List<Job> active, Map<JobKind, Long> successMillis) {}
 
-  JobStore(TransactionCoordinator transactions, Clock clock) {
+  JobStore(
+      TransactionCoordinator transactions,
+      MetaEntries entries,
+      Predicate<FormatFeature> formats,
+      Clock clock) {
+    this.legacy = new LegacyIndexJobs(entries);
+    this.formats = formats;
     this.transactions = transactions;
     this.records = new JobTransactions(transactions, clock);
   }
@@ -52,17 +65,27 @@ final class JobStore {
     return transactions.now().millis();
   }
 
+  /// Stores a new job in a transaction of its own, and returns its first record.
+  Job create(JobDefinition definition, Job.Claim claim) {
+    Job job = Job.of(definition, nowMillis()).with(claim);
+    if (job.kind().isOnIndex() && !formats.test(FormatFeature.INDEX_JOBS)) {
+      return legacy.create(job);
+    }
+    change(transaction -> create(transaction, job, definition.details()));
+    return job;
+  }
+
   /** Does nothing if the job exists or has existed. */
-  void create(Transaction transaction, JobDefinition definition) {
-    long id = definition.id();
+  void create(Transaction transaction, Job job, byte[] details) {
+    long id = job.id();
     if (find(transaction, id).isEmpty()) {
-      transaction.put(key(ACTIVE, id), JobCodec.encode(Job.of(definition, nowMillis())), null);
-      transaction.put(entry(id, 0, 0), definition.details(), null);
+      transaction.put(key(ACTIVE, id), JobCodec.encode(job), null);
+      transaction.put(entry(id, 0, 0), details, null);
     }
   }
 
   Optional<Job> find(long id) {
-    return records.read(reader -> find(reader, id));
+    return records.read(reader -> find(reader, id)).or(() -> legacy.find(id));
   }
 
   private static Optional<Job> find(Transaction transaction, long id) {
@@ -73,10 +96,10 @@ final class JobStore {
   }
 
   List<Job> all() {
-    return records.read(reader ->
-        Stream.concat(jobs(reader, ACTIVE).stream(), jobs(reader, FINISHED).stream())
-            .sorted(Comparator.comparingLong(Job::id))
-            .toList());
+    Stream<Job> jobs =
+        records.read(reader ->
+            Stream.concat(jobs(reader, ACTIVE).stream(), jobs(reader, FINISHED).stream()));
+    return Stream.concat(jobs, legacy.all()).sorted(Comparator.comparingLong(Job::id)).toList();
   }
 
   Overview overview() {
@@ -92,6 +115,7 @@ final class JobStore {
         }
       }
     }
+    legacy.all().filter(job -> !job.status().isFinished()).forEach(overview.active()::add);
     return overview;
   }
 
@@ -121,7 +145,7 @@ final class JobStore {
   Optional<Job> update(Transaction transaction, long id, UnaryOperator<Job> change) {
     NewestValue stored = transaction.getNewest(key(ACTIVE, id), LockStrength.EXCLUSIVE);
     if (stored.value() == null) {
-      return Optional.empty();
+      return legacy.update(id, change);
     }
     Job job = change.apply(JobCodec.decode(stored.value()));
     if (!job.status().isFinished()) {
@@ -141,19 +165,27 @@ final class JobStore {
 
   /** Deletes the records of jobs that ended long ago, and the oldest if there are too many. */
   void forgetOld(long nowMillis) {
+    List<Job> inLegacy = legacy.all().filter(job -> job.status().isFinished()).toList();
     List<Job> finished = new ArrayList<>(records.read(reader -> jobs(reader, FINISHED)));
+    finished.addAll(inLegacy);
     finished.sort(Comparator.comparingLong(Job::finishedMillis).reversed());
-    long oldestKept = nowMillis - FINISHED_KEPT.toMillis();
-    long kept =
-        finished.stream()
-            .limit(FINISHED_MAX)
-            .filter(job -> job.finishedMillis() >= oldestKept)
-            .count();
-    if (kept < finished.size()) {
-      change(transaction ->
-          finished.stream()
-              .skip(kept)
-              .forEach(job -> transaction.delete(key(FINISHED, job.id()), null)));
+    List<Job> old = new ArrayList<>();
+    // Index jobs are counted apart, so that a migration does not push out the records of backups.
+    int indexJobs = 0;
+    int others = 0;
+    for (Job job : finished) {
+      boolean surplus =
+          job.kind().isOnIndex() ? ++indexJobs > FINISHED_INDEX_JOBS_MAX : ++others > FINISHED_MAX;
+      if (surplus || job.finishedMillis() < nowMillis - FINISHED_KEPT.toMillis()) {
+        if (inLegacy.contains(job)) {
+          legacy.forget(job.id());
+        } else {
+          old.add(job);
+        }
+      }
+    }
+    if (!old.isEmpty()) {
+      change(transaction -> old.forEach(job -> transaction.delete(key(FINISHED, job.id()), null)));
     }
   }
 
@@ -172,7 +204,7 @@ final class JobStore {
     return JobTransactions.scan(transaction, ScanSpec.all(span));
   }
 
-  private static Key key(Key prefix, long id) {
+  static Key key(Key prefix, long id) {
     return Keys.append(prefix, longBytes(id));
   }
 

@@ -1,8 +1,10 @@
 package io.massifdb.cluster.job;
 
 import io.massifdb.cluster.meta.LeaderTask;
+import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
@@ -18,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,15 +31,14 @@ import org.slf4j.LoggerFactory;
  * <p>A node runs a job under a claim that it renews. The node that leads the system range takes
  * over jobs whose claim has run out, and raises the claim's epoch. Records are versioned keys, and
  * every checkpoint compares the epoch in its transaction, so the previous owner can change nothing
- * however long it was paused. A {@link SchemaJob} needs no such fence, since its steps look at the
- * catalog.
+ * however long it was paused.
  *
  * <p>Thread-safe.
  */
 public final class Jobs implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
   private static final Duration ADOPTION = Duration.ofSeconds(5);
-  private static final Duration LOOK = Duration.ofMillis(200);
+  static final Duration LOOK = Duration.ofMillis(200);
 
   private final NodeId self;
   private final JobStore store;
@@ -49,11 +52,13 @@ public final class Jobs implements AutoCloseable {
   public Jobs(
       NodeId self,
       TransactionCoordinator transactions,
+      MetaEntries entries,
+      Predicate<FormatFeature> formats,
       LeaseView lease,
       Clock clock,
       Scheduler scheduler) {
     this.self = self;
-    this.store = new JobStore(transactions, clock);
+    this.store = new JobStore(transactions, entries, formats, clock);
     this.clock = clock;
     this.scheduler = scheduler;
     this.rounds = new LeaderTask("job-adoption", clock, lease, ADOPTION, this::adoptAbandoned);
@@ -80,14 +85,26 @@ public final class Jobs implements AutoCloseable {
 
   /** Stores the job unless one of its id exists, and runs it on this node. */
   public Job start(JobDefinition definition) {
-    store.change(transaction -> create(transaction, definition));
+    var _ = store.create(definition, Job.Claim.NONE);
     adopt(definition.id());
     return require(definition.id());
   }
 
+  /// Stores the job and runs it on the calling thread, with a runner that has the session's locks
+  /// and settings. Returns when the job has succeeded, waits while it is paused, and else throws.
+  /// The registered runner takes over if this node dies.
+  ///
+  /// @param cancelled called during waits; throws to fail the job
+  public void run(JobDefinition definition, JobRunner runner, Runnable cancelled) {
+    Job job = store.create(definition, claim(1, store.nowMillis()));
+    CompletableFuture<Job> finished = new CompletableFuture<>();
+    driver(job, runner, finished::complete).attend(job, scheduler, cancelled);
+    (finished.isDone() ? finished.join() : await(job.id(), cancelled)).requireSuccess();
+  }
+
   /** Stores the job with the transaction's commit, after which the caller should {@link #adopt}. */
   public void create(Transaction transaction, JobDefinition definition) {
-    store.create(transaction, definition);
+    store.create(transaction, Job.of(definition, store.nowMillis()), definition.details());
   }
 
   /** Runs the job here if no node runs it. If that fails, the next round of adoption finds it. */
@@ -101,22 +118,32 @@ public final class Jobs implements AutoCloseable {
   }
 
   private Job claimed(Job job, long nowMillis) {
-    if (!job.isAbandoned(nowMillis) || !runners.containsKey(job.kind()) || rounds.isClosed()) {
+    JobRunner runner = runners.get(job.kind());
+    if (!job.isAbandoned(nowMillis)
+        || runner == null
+        || rounds.isClosed()
+        || !runner.mayTakeOver(job)) {
       throw new JobStoppedException(job.id());
     }
-    long until = nowMillis + JobDriver.CLAIM.toMillis();
-    return job.with(new Job.Claim(self.value(), job.claim().epoch() + 1, until));
+    return job.with(claim(job.claim().epoch() + 1, nowMillis));
+  }
+
+  private Job.Claim claim(long epoch, long nowMillis) {
+    return new Job.Claim(self.value(), epoch, nowMillis + JobDriver.CLAIM.toMillis());
   }
 
   private void drive(Job job) {
-    JobRunner runner = Objects.requireNonNull(runners.get(job.kind()));
-    JobDriver driver = new JobDriver(job, store, runner, clock, counts::finished);
+    driver(job, Objects.requireNonNull(runners.get(job.kind())), _ -> {}).start(scheduler);
+  }
+
+  private JobDriver driver(Job job, JobRunner runner, Consumer<Job> finished) {
+    JobDriver driver = new JobDriver(job, store, runner, clock, finished.andThen(counts::finished));
     drivers.put(job.id(), driver);
     var _ = driver.ended().whenComplete((_, _) -> drivers.remove(job.id(), driver));
     if (rounds.isClosed()) {
       driver.abandon();
     }
-    driver.start(scheduler);
+    return driver;
   }
 
   private void adoptAbandoned() {
@@ -132,6 +159,10 @@ public final class Jobs implements AutoCloseable {
 
   public Optional<Job> find(long id) {
     return store.find(id);
+  }
+
+  public List<Job> unfinished() {
+    return store.overview().active();
   }
 
   /** By id, the finished ones included. */
@@ -197,14 +228,16 @@ public final class Jobs implements AutoCloseable {
   }
 
   private static SqlException refusal(Job job, String verb) {
-    boolean finishing = job.committed() && job.status() == JobStatus.RUNNING;
+    String reason = "its status is " + job.status().text();
+    if (job.committed() && job.status() == JobStatus.RUNNING) {
+      reason =
+          job.kind().isIrreversible()
+              ? job.kind().text() + " has taken effect and cannot be undone"
+              : "it is about to finish";
+    }
     return new SqlException(
         SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-        "cannot %s job %d: %s"
-            .formatted(
-                verb,
-                job.id(),
-                finishing ? "it is about to finish" : "its status is " + job.status().text()));
+        "cannot %s job %d: %s".formatted(verb, job.id(), reason));
   }
 
   private Job require(long id) {

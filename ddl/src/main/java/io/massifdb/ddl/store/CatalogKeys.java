@@ -18,8 +18,8 @@ import java.nio.ByteBuffer;
  * {@code 20} + prefix: rows that were dropped but still take space ({@code DroppedData}).
  * Unversioned (system area): {@code 70} + node: descriptor leases, {@code 71} row id blocks, {@code
  * 72} + sequence id: last value of a sequence, {@code 74} + table id: fences ({@code
- * FenceEntries}), {@code 75} blocks of ids, {@code 76} + id: jobs ({@code SchemaJob}), {@code 7A} +
- * table id + index id: {@code PendingLoads}, {@code 7B} + lock: its queue.
+ * FenceEntries}), {@code 75} blocks of ids, {@code 76} + id: jobs ({@code LegacyIndexJobs}), {@code
+ * 7A} + table id + index id: {@code PendingLoads}, {@code 7B} + lock: its queue.
  */
 public final class CatalogKeys {
   public static final Key VERSION = Key.of(0x03, 0x01);
@@ -34,7 +34,6 @@ public final class CatalogKeys {
   public static final Key DROPPED = Key.of(0x03, 0x20);
   public static final Key ROW_IDS = Key.of(0x01, 0x71);
   static final Key SEQUENCES = Key.of(0x01, 0x72);
-  public static final Key JOBS = Key.of(0x01, 0x76);
   public static final Key LOADS = Key.of(0x01, 0x7A);
   public static final Key LAST_ID = Key.of(0x01, 0x75);
 
@@ -60,10 +59,6 @@ public final class CatalogKeys {
   public static long idOf(Key object) {
     byte[] bytes = object.bytes();
     return ByteBuffer.wrap(bytes, bytes.length - 8, 8).getLong();
-  }
-
-  public static Key job(long id) {
-    return Keys.append(JOBS, longBytes(id));
   }
 
   public static Key sequence(long id) {

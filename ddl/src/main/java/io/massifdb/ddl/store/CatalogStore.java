@@ -76,7 +76,6 @@ public final class CatalogStore implements AutoCloseable {
   private final TableFences fences;
   private final LockManager locks;
   private final NumberBlocks ids;
-  private final SchemaJobs jobs;
 
   /**
    * @param leaseLength how long a dead node holds a schema change up, at most; the same on all
@@ -110,7 +109,7 @@ public final class CatalogStore implements AutoCloseable {
         new CatalogBroadcast(self, transactions, entries, peers, clock, book, cache, renewal);
     this.fences =
         new TableFences(transactions, entries, clock, scheduler, book, cache, renewal, broadcast);
-    this.jobs = new SchemaJobs(self, entries, transactions);
+
     this.ids = new NumberBlocks(entries, CatalogKeys.LAST_ID, IDS);
   }
 
@@ -144,10 +143,6 @@ public final class CatalogStore implements AutoCloseable {
       renewal.awaitRefresh(Work::checkpoint);
       lease.node().requireUsable(waits.clock().monotonicNanos());
     }
-  }
-
-  public SchemaJobs jobs() {
-    return jobs;
   }
 
   /**

@@ -43,7 +43,9 @@ public record JobMetrics(JobCounts counts) implements MetricSource {
   private Map<String, Long> ended(JobStatus status) {
     Map<String, Long> byKind = new TreeMap<>();
     for (JobKind kind : JobKind.values()) {
-      byKind.put(kind.name().toLowerCase(Locale.ROOT), counts.ended(kind, status));
+      if (!kind.isOnIndex()) {
+        byKind.put(kind.name().toLowerCase(Locale.ROOT), counts.ended(kind, status));
+      }
     }
     return byKind;
   }

@@ -93,7 +93,14 @@ final class SqlPart {
             transactions,
             catalog,
             history,
-            new Jobs(self, transactions, storage.localRanges, clock, scheduler),
+            new Jobs(
+                self,
+                transactions,
+                catalog.entries(),
+                storage.version::confirmActive,
+                storage.localRanges,
+                clock,
+                scheduler),
             new Backups(
                 transactions,
                 catalog,
@@ -162,7 +169,14 @@ final class SqlPart {
     this.slotUpkeep = new SlotUpkeep(streams.slots(), catalog::latest, storage.localRanges);
     this.indexJobs =
         new IndexJobs(
-            transactions, catalog, services.planner(), memory, spill, clock, storage.localRanges);
+            services.jobs(),
+            transactions,
+            catalog,
+            services.planner(),
+            memory,
+            spill,
+            clock,
+            storage.localRanges);
     RangePull pull =
         new RangePull(
             self,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A table as a set: elements come, some go by ranges, and whoever reads the table, whole, in pages
  * or through an index, sees what was acknowledged before and nothing that was refused. Elements
  * also take a name, of which there are few: a name has one owner at a time. Meanwhile one client
- * may add and drop indexes or columns, or truncate the table.
+ * may add and drop indexes or columns, or truncate the table, and another cancels index builds.
  */
 final class SetWorkload implements Workload {
   private static final int NAMES = 12;
@@ -38,6 +38,7 @@ final class SetWorkload implements Workload {
   private final Set<Long> refused = new HashSet<>();
   private final Set<Long> removing = new HashSet<>();
   private final Set<Long> removed = new HashSet<>();
+  private final Set<@Nullable String> cancelled = new HashSet<>();
   private long lastElement;
   private int columns;
 
@@ -89,6 +90,8 @@ final class SetWorkload implements Workload {
     double choice = random.nextDouble();
     if (changes != Changes.NONE && actor.number() == 1 && choice < 0.3) {
       change(actor);
+    } else if (changes == Changes.INDEXES && actor.number() == 2 && choice < 0.3) {
+      cancelBuilds(actor);
     } else if (choice < 0.55) {
       insert(actor);
     } else if (choice < 0.62) {
@@ -316,6 +319,22 @@ final class SetWorkload implements Workload {
     checkDefault(actor);
   }
 
+  /// A CANCEL JOB that is acknowledged must keep the job from succeeding.
+  private void cancelBuilds(Actor actor) {
+    var _ = actor.tolerating("55000", "42704");
+    List<List<@Nullable String>> jobs = new ArrayList<>();
+    var _ = actor.alone(answer -> jobs.addAll(answer.rows()), "SHOW JOBS");
+    for (List<@Nullable String> job : jobs) {
+      if ("succeeded".equals(job.get(3)) && cancelled.contains(job.getFirst())) {
+        throw new InvariantViolation("a cancelled job has succeeded: " + job);
+      }
+      if ("running".equals(job.get(3))
+          && actor.alone(_ -> {}, "CANCEL JOB " + job.getFirst()) == Fate.COMMITTED) {
+        cancelled.add(job.getFirst());
+      }
+    }
+  }
+
   /** A column that was added with a default has it in the rows of before as well. */
   private void checkDefault(Actor actor) {
     try {
@@ -345,7 +364,7 @@ final class SetWorkload implements Workload {
       try {
         unfinished =
             actor.query("SHOW JOBS").rows().stream()
-                .filter(row -> "running".equals(row.get(3)))
+                .filter(row -> "running".equals(row.get(3)) || "reverting".equals(row.get(3)))
                 .toList();
         boolean ready =
             actor

@@ -55,12 +55,16 @@ public final class InternalExecutor {
   /// Runs work that evaluates stored expressions without a statement, such as filling an index.
   public void run(RunAs role, Consumer<EvaluationContext> work) {
     var _ =
-        roles.get(
+        call(
             role,
-            () -> {
-              work.accept(executor.evaluation(List.of()));
+            evaluation -> {
+              work.accept(evaluation);
               return role;
             });
+  }
+
+  public <T> T call(RunAs role, Function<EvaluationContext, T> work) {
+    return roles.get(role, () -> work.apply(executor.evaluation(List.of())));
   }
 
   /** Runs a statement that serves DDL: what it reads must hold at the commit. Returns the rows. */

@@ -168,7 +168,6 @@ final class SessionWiring {
             services.catalog(),
             services.planner(),
             services.spill(),
-            services.clock(),
             transaction,
             executor.own(),
             contexts);
@@ -191,7 +190,7 @@ final class SessionWiring {
                 services.usage(),
                 services.sequences(),
                 services.spill(),
-                services.clock(),
+                services.jobs(),
                 transaction,
                 executor),
             resources.notifications());
@@ -250,10 +249,9 @@ final class SessionWiring {
                 writer,
                 rows,
                 transaction),
-            new ShowJobsCommand(services.catalog(), services.jobs(), writer, rows, session.user()),
+            new ShowJobsCommand(services.jobs(), writer, rows, session.user()),
             new JobCommands(
                 session,
-                services.catalog(),
                 services.jobs(),
                 services.backups(),
                 services.version(),

@@ -3,9 +3,6 @@ package io.massifdb.cluster.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.ddl.store.CatalogKeys;
-import io.massifdb.kvapi.Key;
-import io.massifdb.kvapi.Keys;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import java.time.Duration;
@@ -18,15 +15,11 @@ class JobStoreTest {
   void aFormerOwnerIsFencedAndAnEndedJobIsForgottenInSteps() {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       SqlServices services = cluster.nodes().getFirst().node().services();
-      JobStore store = new JobStore(services.transactions(), services.clock());
+      JobStore store =
+          new JobStore(
+              services.transactions(), services.catalog().entries(), _ -> true, services.clock());
       JobDefinition definition = new JobDefinition(7, JobKind.BACKUP, "d", "o", new byte[] {1});
-      store.change(transaction -> {
-        store.create(transaction, definition);
-        // In the same transaction, so that no node adopts it.
-        Job job = Job.of(definition, 0).with(new Job.Claim(9, 1, Long.MAX_VALUE));
-        transaction.put(
-            Keys.append(Key.of(0x03, 0x40), CatalogKeys.longBytes(7)), JobCodec.encode(job), null);
-      });
+      var _ = store.create(definition, new Job.Claim(9, 1, Long.MAX_VALUE));
       JobRun former = new JobRun(store, store.find(7).orElseThrow(), new AtomicLong());
       former.checkpoint(new byte[] {2}, JobProgress.NONE);
 

@@ -73,6 +73,8 @@ class ShowRangesTest {
     assertThat(borders("SHOW RANGES FROM INDEX people_pkey"))
         .containsExactly("null to (10)", "(10) to null");
     assertThat(borders("SHOW RANGES FROM INDEX by_name")).containsExactly("null to null");
+    assertThatThrownBy(() -> run(sql, "ALTER INDEX by_name SPLIT AT VALUES ('m')"))
+        .hasMessageContaining("an index cannot be split");
   }
 
   @Test

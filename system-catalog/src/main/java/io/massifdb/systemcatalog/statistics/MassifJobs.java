@@ -80,7 +80,7 @@ final class MassifJobs extends ListedTable {
 
   private static boolean runs(SessionActivity session, Job job, @Nullable TableDescriptor table) {
     return table != null
-        && job.status().equals(RUNNING)
+        && job.finishedMicros() == null
         && session.progress() instanceof Progress.IndexBuild build
         && table.findIndex(job.indexId()).filter(it -> it.oid() == build.indexOid()).isPresent();
   }

@@ -112,7 +112,6 @@ public final class SessionResources implements SessionView {
         services.streams().open(session, writer, transaction, processId, this::neverRepeat);
     this.statistics =
         new SessionStatistics(
-            services.catalog(),
             services.jobs(),
             services.statistics(),
             services.backends(),

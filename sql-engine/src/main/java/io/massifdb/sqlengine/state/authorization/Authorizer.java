@@ -80,6 +80,13 @@ public final class Authorizer {
         || user.catalog().table(tableId).filter(it -> user.owns(it.owner())).isPresent();
   }
 
+  /// Whoever may see a job may pause, resume and cancel it.
+  public static void checkControlJob(Rights user, long tableId, String command) {
+    if (!maySeeJob(user, tableId)) {
+      throw refusal("must be superuser or owner of the job's table to do " + command);
+    }
+  }
+
   /** Refuses a session in a database without CONNECT, or in one that is gone (null). */
   public static void checkConnect(Rights user, String name, @Nullable DatabaseDescriptor database) {
     if (database == null || !user.may("connect", database)) {
@@ -183,6 +190,7 @@ public final class Authorizer {
           Fixed.ANY_ROLE;
       case Utility.SetVariable _, // checkSetRole, checkSetSessionAuthorization
           Utility.Show _, // maySeeJob
+          JobStatement.ControlJob _, // checkControlJob
           Utility.Analyze _, // mayAnalyze
           Utility.AlterLargeObject _ -> // checkLargeObject, checkNewOwner
           Fixed.ITEM_BY_ITEM;

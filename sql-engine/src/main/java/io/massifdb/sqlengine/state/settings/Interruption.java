@@ -2,8 +2,10 @@ package io.massifdb.sqlengine.state.settings;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ public final class Interruption {
   private final Runnable endWaiting;
   private volatile String activity = "";
   private volatile @Nullable SqlException reason;
+  private volatile @Nullable BooleanSupplier jobStopped;
   private volatile boolean closed;
   private volatile boolean mustEnd;
   private volatile boolean terminated;
@@ -138,7 +141,11 @@ public final class Interruption {
 
   /** Why the statement is to stop; null while it is not. */
   public @Nullable SqlException reason() {
-    return reason;
+    SqlException why = reason;
+    BooleanSupplier stopped = jobStopped;
+    return why == null && stopped != null && stopped.getAsBoolean()
+        ? new SqlException(SqlState.QUERY_CANCELED, "the statement's job was stopped")
+        : why;
   }
 
   /**
@@ -150,12 +157,18 @@ public final class Interruption {
 
   /** Called now and then by what takes long; throws when it is to stop. */
   public void check() {
-    SqlException why = reason;
+    SqlException why = reason();
     if (why != null) {
       throw why;
     }
     if (closed) {
       throw shutdown();
     }
+  }
+
+  /// Until the scope is closed, the statement also stops when the job that it runs is stopped.
+  public Work.Scope alsoWhen(BooleanSupplier stopped) {
+    jobStopped = stopped;
+    return () -> jobStopped = null;
   }
 }

@@ -3,6 +3,13 @@ package io.massifdb.sqlengine.statement.ddl;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.JobDefinition;
+import io.massifdb.cluster.job.JobKind;
+import io.massifdb.cluster.job.JobRun;
+import io.massifdb.cluster.job.JobRunner;
+import io.massifdb.cluster.job.Jobs;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.ChangedTables;
@@ -12,11 +19,11 @@ import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.partition.PendingDetach;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.ddl.store.SchemaJob;
 import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.admission.StopSignal;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
@@ -28,9 +35,10 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlengine.transaction.usage.NodeUsage;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * What a transaction's DDL needs around the commit: its last locks before it; after it, publishing
@@ -44,7 +52,7 @@ public final class DdlCommit {
   private final NodeUsage usage;
   private final SequenceStore sequences;
   private final SpillSpace spill;
-  private final Clock clock;
+  private final Jobs jobs;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
 
@@ -56,7 +64,7 @@ public final class DdlCommit {
       NodeUsage usage,
       SequenceStore sequences,
       SpillSpace spill,
-      Clock clock,
+      Jobs jobs,
       SessionTransaction transaction,
       PlanExecutor executor) {
     this.session = session;
@@ -66,7 +74,7 @@ public final class DdlCommit {
     this.usage = usage;
     this.sequences = sequences;
     this.spill = spill;
-    this.clock = clock;
+    this.jobs = jobs;
     this.transaction = transaction;
     this.executor = executor;
   }
@@ -103,7 +111,7 @@ public final class DdlCommit {
   public void afterCommit(SessionTransaction.Committed committed) {
     try {
       publish(committed);
-      committed.work().forEach(this::run);
+      committed.work().forEach(item -> run(item, committed.work()));
     } finally {
       transaction.locks().releaseRetained(_ -> true);
     }
@@ -127,12 +135,12 @@ public final class DdlCommit {
     }
   }
 
-  private void run(SchemaWork item) {
+  private void run(SchemaWork item, List<SchemaWork> all) {
     switch (item) {
       case SchemaWork.FillIndex(var index, String statement, boolean unlocks) ->
-          runJob(index, SchemaJob.Kind.CREATE_INDEX, statement, unlocks);
+          runJob(index, JobKind.CREATE_INDEX, statement, unlocks, all);
       case SchemaWork.RetireIndex(var index, String statement) ->
-          runJob(index, SchemaJob.Kind.DROP_INDEX, statement, false);
+          runJob(index, JobKind.DROP_INDEX, statement, false, all);
       case SchemaWork.FinalizeDetach(long table) -> finalizeDetach(table);
       case SchemaWork.RemoveStatistics(var tableIds) -> usage.emptied(tableIds);
       case SchemaWork.Restart _ -> {}
@@ -151,16 +159,7 @@ public final class DdlCommit {
     int mark = owner.mark();
     try (CatalogLease lease = catalogStore.acquire()) {
       var _ = owner.lock(DetachSteps.definitions(tableId, catalog), lease, true);
-      new IndexSteps(
-              transactions,
-              catalogStore,
-              planner,
-              spill,
-              clock,
-              EvaluationContext.NONE,
-              cancelled,
-              owner,
-              0)
+      steps(EvaluationContext.NONE, 0)
           .inOwnTransaction(it -> PendingDetach.finalized(tableId, it))
           .ifPresent(it -> catalogStore.publish(it, Set.of(tableId), List.of(), cancelled));
     } finally {
@@ -180,7 +179,11 @@ public final class DdlCommit {
   }
 
   private void runJob(
-      SchemaChange.NewIndex index, SchemaJob.Kind kind, String statement, boolean unlocks) {
+      SchemaChange.NewIndex index,
+      JobKind kind,
+      String statement,
+      boolean unlocks,
+      List<SchemaWork> all) {
     LockOwner owner = transaction.locks().owner();
     boolean concurrent =
         owner.holds(LockName.object(index.tableId()).in(LockMode.SHARE_UPDATE_EXCLUSIVE))
@@ -188,35 +191,91 @@ public final class DdlCommit {
                 owner.since(0),
                 it -> it.name().kind() == LockName.Kind.OBJECT && it.mode().isStrong());
     keepTableLocks(!unlocks);
-    SchemaJob job =
-        catalogStore
-            .jobs()
-            .start(catalogStore.newId(), kind, index.tableId(), index.indexId(), statement);
-    Consumer<EvaluationContext> steps =
-        evaluation ->
-            new IndexSteps(
-                    transactions,
-                    catalogStore,
-                    planner,
-                    spill,
-                    clock,
-                    evaluation,
-                    session.interruption()::check,
-                    owner,
-                    concurrent ? session.databaseId() : 0)
-                .run(job, executor.memoryBudget(), session.progress());
-    CatalogSnapshot catalog = catalogStore.latest();
-    if (!IndexSteps.evaluatesExpressions(job, catalog)) {
-      steps.accept(executor.own().evaluation());
-      return;
+    jobs.run(
+        new JobDefinition(
+            catalogStore.newId(),
+            kind,
+            statement,
+            session.user().current(),
+            target(index),
+            new byte[0]),
+        new SessionRunner(concurrent ? session.databaseId() : 0, all),
+        session.interruption()::check);
+  }
+
+  private static Job.Target target(SchemaChange.NewIndex index) {
+    return new Job.Target(index.tableId(), index.indexId());
+  }
+
+  private IndexSteps steps(EvaluationContext evaluation, long awaitedDatabase) {
+    return new IndexSteps(
+        transactions,
+        catalogStore,
+        planner,
+        spill,
+        evaluation,
+        session.interruption()::check,
+        transaction.locks().owner(),
+        awaitedDatabase);
+  }
+
+  /// Runs an index job with the session's locks, settings and memory.
+  private final class SessionRunner implements JobRunner {
+    private final long awaitedDatabase;
+    private final List<SchemaWork> work;
+    private boolean resumed;
+
+    SessionRunner(long awaitedDatabase, List<SchemaWork> work) {
+      this.awaitedDatabase = awaitedDatabase;
+      this.work = work;
     }
-    transaction.ensure();
-    try {
-      executor
-          .own()
-          .run(RunAs.ownerOf(catalog.table(index.tableId()).orElseThrow(), catalog), steps);
-    } finally {
-      transaction.endLookup();
+
+    @Override
+    public byte[] run(JobRun run) {
+      try (var _ = session.interruption().alsoWhen(run::isStopped)) {
+        if (resumed) {
+          // The pause may have cut short the announcement of the last step.
+          catalogStore.settle(Set.of(run.job().target().tableId()), session.interruption()::check);
+        }
+        resumed = true;
+        return runSteps(run);
+      } catch (RuntimeException e) {
+        // A job that is paused or reverts must not keep writers waiting.
+        keepTableLocks(false);
+        throw e;
+      }
+    }
+
+    private byte[] runSteps(JobRun run) {
+      Function<EvaluationContext, byte[]> steps =
+          evaluation ->
+              steps(evaluation, awaitedDatabase)
+                  .run(run, executor.memoryBudget(), session.progress());
+      CatalogSnapshot catalog = catalogStore.latest();
+      if (!IndexSteps.evaluatesExpressions(run.job(), catalog)) {
+        return steps.apply(executor.own().evaluation());
+      }
+      transaction.ensure();
+      try {
+        TableDescriptor table = catalog.table(run.job().target().tableId()).orElseThrow();
+        return executor.own().call(RunAs.ownerOf(table, catalog), steps);
+      } finally {
+        transaction.endLookup();
+      }
+    }
+
+    /// The statement ends here, so the indexes that it has not built yet go too.
+    @Override
+    public void cleanUp(JobRun run) {
+      List<Job.Target> indexes = new ArrayList<>();
+      for (SchemaWork item : work) {
+        if (item instanceof SchemaWork.FillIndex fill) {
+          indexes.add(target(fill.index()));
+        }
+      }
+      try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+        steps(EvaluationContext.NONE, 0).discard(indexes);
+      }
     }
   }
 }

@@ -398,6 +398,14 @@ public final class DdlRunner {
   private void split(Ddl.Alter alter) {
     SplitPoints points = new SplitPoints(session.searchPath(), executor);
     contexts.authorize(alter);
+    if (alter.kind() == Ddl.ObjectKind.INDEX) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "an index cannot be split or unsplit by hand",
+          null,
+          "Ranges of indexes split by themselves. ALTER TABLE ... SPLIT AT splits a table by its"
+              + " primary key.");
+    }
     if (alter.actions().getFirst() instanceof Ddl.AlterAction.Unsplit(var which)) {
       if (which.isEmpty()) {
         ranges.unsplitAll(points.all(alter));

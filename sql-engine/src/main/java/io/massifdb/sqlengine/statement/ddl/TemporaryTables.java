@@ -14,7 +14,6 @@ import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.sqlengine.execution.InternalExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
@@ -37,7 +36,7 @@ public final class TemporaryTables {
   private final CatalogStore catalogStore;
   private final StatementPlanner planner;
   private final SpillSpace spill;
-  private final Clock clock;
+
   private final SessionTransaction transaction;
   private final InternalExecutor statements;
   private final DdlContexts contexts;
@@ -48,7 +47,6 @@ public final class TemporaryTables {
       CatalogStore catalogStore,
       StatementPlanner planner,
       SpillSpace spill,
-      Clock clock,
       SessionTransaction transaction,
       InternalExecutor statements,
       DdlContexts contexts) {
@@ -57,7 +55,7 @@ public final class TemporaryTables {
     this.catalogStore = catalogStore;
     this.planner = planner;
     this.spill = spill;
-    this.clock = clock;
+
     this.transaction = transaction;
     this.statements = statements;
     this.contexts = contexts;
@@ -126,7 +124,6 @@ public final class TemporaryTables {
             catalogStore,
             planner,
             spill,
-            clock,
             statements.evaluation(),
             session.interruption()::check,
             transaction.locks().owner(),

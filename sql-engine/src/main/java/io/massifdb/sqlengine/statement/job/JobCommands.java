@@ -4,7 +4,6 @@ import io.massifdb.cluster.job.ArchiveErrors;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.Jobs;
 import io.massifdb.cluster.version.ClusterVersion;
-import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
@@ -15,6 +14,7 @@ import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.JobStatement;
@@ -25,7 +25,7 @@ import java.util.List;
 public final class JobCommands {
 
   private final SessionContext session;
-  private final CatalogStore catalog;
+
   private final Jobs nodeJobs;
   private final BackupStatements backups;
   private final ClusterVersion version;
@@ -35,7 +35,6 @@ public final class JobCommands {
 
   public JobCommands(
       SessionContext session,
-      CatalogStore catalog,
       Jobs nodeJobs,
       BackupStatements backups,
       ClusterVersion version,
@@ -43,7 +42,7 @@ public final class JobCommands {
       SessionTransaction transaction,
       PlanExecutor executor) {
     this.session = session;
-    this.catalog = catalog;
+
     this.nodeJobs = nodeJobs;
     this.backups = backups;
     this.version = version;
@@ -94,13 +93,9 @@ public final class JobCommands {
     long id =
         (Long)
             TextParser.parse(arguments.text(control.job()), SqlType.INT8, EvaluationContext.NONE);
-    if (catalog.jobs().find(id).isPresent()) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          control.command() + " is not supported for schema changes",
-          null,
-          "Cancel the statement, or drop the index.");
-    }
+    // A missing job has no table either, so a role learns nothing about the jobs of others.
+    Job.Target target = nodeJobs.find(id).map(Job::target).orElse(Job.Target.NONE);
+    Authorizer.checkControlJob(session.user().rights(), target.tableId(), control.command());
     switch (control.action()) {
       case PAUSE -> nodeJobs.pause(id);
       case RESUME -> nodeJobs.resume(id);

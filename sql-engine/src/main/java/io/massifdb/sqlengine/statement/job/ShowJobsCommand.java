@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.statement.job;
 
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.job.Jobs;
-import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.portal.TextRows;
@@ -16,15 +15,14 @@ import org.jspecify.annotations.Nullable;
 
 /** SHOW JOBS: lists the jobs that the user may see. */
 public final class ShowJobsCommand {
-  private final CatalogStore catalog;
+
   private final Jobs jobs;
   private final ResultSink results;
   private final TextRows rows;
   private final SessionUser user;
 
-  public ShowJobsCommand(
-      CatalogStore catalog, Jobs jobs, ResultSink results, TextRows rows, SessionUser user) {
-    this.catalog = catalog;
+  public ShowJobsCommand(Jobs jobs, ResultSink results, TextRows rows, SessionUser user) {
+
     this.jobs = jobs;
     this.results = results;
     this.rows = rows;
@@ -48,7 +46,7 @@ public final class ShowJobsCommand {
   public void run(boolean describeRows) {
     rows.describe(columns(), describeRows);
     Rights rights = user.rights();
-    for (StatisticsPort.Job job : ShownJobs.all(catalog, jobs)) {
+    for (StatisticsPort.Job job : ShownJobs.all(jobs)) {
       if (!Authorizer.maySeeJob(rights, job.tableId())) {
         continue;
       }

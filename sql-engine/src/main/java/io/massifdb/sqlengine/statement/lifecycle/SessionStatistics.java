@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.statement.lifecycle;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.Jobs;
-import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
 import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
@@ -33,7 +32,6 @@ public final class SessionStatistics implements StatisticsPort {
   /** Thousands of statements with their plans take longer than the usual second. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  private final CatalogStore catalog;
   private final Jobs jobs;
   private final StatisticsStore statistics;
   private final ClusterBackends backends;
@@ -48,13 +46,12 @@ public final class SessionStatistics implements StatisticsPort {
    * @param warnings is told a view, and which nodes are missing from it; null when none is
    */
   public SessionStatistics(
-      CatalogStore catalog,
       Jobs jobs,
       StatisticsStore statistics,
       ClusterBackends backends,
       SessionContext session,
       BiConsumer<String, @Nullable String> warnings) {
-    this.catalog = catalog;
+
     this.jobs = jobs;
     this.statistics = statistics;
     this.backends = backends;
@@ -169,6 +166,6 @@ public final class SessionStatistics implements StatisticsPort {
 
   @Override
   public List<Job> jobs() {
-    return ShownJobs.all(catalog, jobs);
+    return ShownJobs.all(jobs);
   }
 }

@@ -1,16 +1,20 @@
 package io.massifdb.sqlengine.statement.ddl.job;
 
-import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.JobDefinition;
+import io.massifdb.cluster.job.JobKind;
+import io.massifdb.cluster.job.JobRun;
+import io.massifdb.cluster.job.JobRunner;
+import io.massifdb.cluster.job.Jobs;
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.ddl.store.SchemaJob;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.memory.MemoryPool;
 import io.massifdb.execution.spill.SpillSpace;
@@ -25,21 +29,14 @@ import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/**
- * Goes on with indexes that somebody has left half way: the node that leads the system range looks
- * for indexes that are not public and whose job nobody claims. What counts is the catalog; a job
- * without entry belongs to a node that died before it wrote one.
- */
-public final class IndexJobs implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(IndexJobs.class);
+/// Runs the index jobs whose session is gone. The node that leads the system range also starts a
+/// job for each unfinished index that has none, as when a node died between the commit and the job.
+public final class IndexJobs implements JobRunner, AutoCloseable {
   private static final long SORT_BYTES = 32 << 20;
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -53,18 +50,13 @@ public final class IndexJobs implements AutoCloseable {
   private final SpillSpace spill;
   private final Clock clock;
   private final LeaderTask rounds;
-  private final LockOwner locks;
-
-  private record Place(long tableId, int indexId) {
-    static Place of(SchemaJob job) {
-      return new Place(job.tableId(), job.indexId());
-    }
-  }
+  private final Jobs jobs;
 
   /** Indexes without a job, and since when that is known. */
-  private final Map<Place, Long> withoutJob = new HashMap<>();
+  private final Map<Job.Target, Long> withoutJob = new HashMap<>();
 
   public IndexJobs(
+      Jobs jobs,
       TransactionCoordinator transactions,
       CatalogStore catalogStore,
       StatementPlanner planner,
@@ -78,11 +70,13 @@ public final class IndexJobs implements AutoCloseable {
     this.memoryPool = memoryPool;
     this.spill = spill;
     this.clock = clock;
-    this.locks = catalogStore.locks().ownerFor(this::requireOpen);
+    this.jobs = jobs;
     this.rounds = new LeaderTask("index-jobs", clock, lease, INTERVAL, this::round);
   }
 
   public void start(Scheduler scheduler) {
+    jobs.register(JobKind.CREATE_INDEX, this);
+    jobs.register(JobKind.DROP_INDEX, this);
     rounds.start(scheduler);
   }
 
@@ -91,50 +85,55 @@ public final class IndexJobs implements AutoCloseable {
     rounds.close();
   }
 
-  private void round() {
-    if (!catalogStore.isWritable()) {
-      return;
-    }
-    CatalogSnapshot catalog = catalogStore.latest();
-    Map<Place, SchemaJob> running = new HashMap<>();
-    for (SchemaJob job : catalogStore.jobs().all()) {
-      if (job.status() == SchemaJob.Status.RUNNING) {
-        running.put(Place.of(job), job);
-      }
-    }
-    Set<Place> unfinished = new HashSet<>();
-    for (Relation relation : catalog.relations()) {
-      if (relation instanceof TableDescriptor table && !table.isView()) {
-        for (IndexDescriptor index : table.indexes()) {
-          if (!index.state().isPublic()) {
-            Place place = new Place(table.id(), index.id());
-            unfinished.add(place);
-            unlessLocked(table.id(), () -> look(place, running.get(place), table, index));
-          }
-        }
-      }
-    }
-    withoutJob.keySet().retainAll(unfinished);
-    running.forEach((place, job) -> {
-      if (!unfinished.contains(place)) {
-        unlessLocked(job.tableId(), () -> finish(job));
-      }
-    });
+  @Override
+  public boolean mayTakeOver(Job job) {
+    return isUnattended(job.target().tableId());
   }
 
-  /** A session that runs a job holds this lock, however long it waits. */
-  private void unlessLocked(long tableId, Runnable work) {
+  @Override
+  public byte[] run(JobRun run) {
+    long tableId = run.job().target().tableId();
+    LockOwner locks = catalogStore.locks().ownerFor(run::check);
     try {
-      try (CatalogLease lease = catalogStore.acquire()) {
-        if (locks.lock(
-                List.of(LockName.object(tableId).in(LockMode.SHARE_UPDATE_EXCLUSIVE)), lease, false)
-            != null) {
-          return;
-        }
+      var _ = lock(tableId, locks, true);
+      catalogStore.settle(Set.of(tableId), run::check);
+      if (IndexSteps.evaluatesExpressions(run.job(), catalogStore.latest())) {
+        throw new SqlException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "the session that computed the index's expressions has ended");
       }
-      work.run();
+      MemoryBudget memory = new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, memoryPool);
+      return steps(run, locks).run(run, memory, new StatementProgress());
     } finally {
       locks.releaseTo(0);
+    }
+  }
+
+  @Override
+  public void cleanUp(JobRun run) {
+    steps(run, catalogStore.locks().ownerFor(run::check)).discard(List.of(run.job().target()));
+  }
+
+  private IndexSteps steps(JobRun run, LockOwner locks) {
+    return new IndexSteps(
+        transactions, catalogStore, planner, spill, EvaluationContext.NONE, run::check, locks, 0);
+  }
+
+  /// A session that runs a job holds the table's lock, however long it waits or stalls.
+  private boolean isUnattended(long tableId) {
+    LockOwner locks = catalogStore.locks().ownerFor(this::requireOpen);
+    try {
+      return catalogStore.isWritable() && lock(tableId, locks, false);
+    } finally {
+      locks.releaseTo(0);
+    }
+  }
+
+  private boolean lock(long tableId, LockOwner locks, boolean waits) {
+    try (CatalogLease lease = catalogStore.acquire()) {
+      return locks.lock(
+              List.of(LockName.object(tableId).in(LockMode.SHARE_UPDATE_EXCLUSIVE)), lease, waits)
+          == null;
     }
   }
 
@@ -144,74 +143,43 @@ public final class IndexJobs implements AutoCloseable {
     }
   }
 
-  private void look(
-      Place place, @Nullable SchemaJob known, TableDescriptor table, IndexDescriptor index) {
-    if (known != null) {
-      catalogStore.jobs().claim(known).ifPresent(this::resume);
-      return;
-    }
-    long now = clock.monotonicNanos();
-    Long since = withoutJob.putIfAbsent(place, now);
-    if (since != null && now - since >= GRACE.toNanos()) {
-      withoutJob.remove(place);
-      boolean dropped = IndexStates.isRetired(index);
-      resume(
-          catalogStore
-              .jobs()
-              .start(
-                  catalogStore.newId(),
-                  dropped ? SchemaJob.Kind.DROP_INDEX : SchemaJob.Kind.CREATE_INDEX,
-                  table.id(),
-                  index.id(),
-                  (dropped ? "DROP INDEX on " : "CREATE INDEX " + index.name() + " ON ")
-                      + table.name()));
-    }
-  }
-
-  private void resume(SchemaJob job) {
-    LOG.info("job taken over: id={}, statement={}", job.id(), job.statement());
-
-    try {
-      catalogStore.settle(Set.of(job.tableId()), this::requireOpen);
-      IndexSteps steps =
-          new IndexSteps(
-              transactions,
-              catalogStore,
-              planner,
-              spill,
-              clock,
-              EvaluationContext.NONE,
-              this::requireOpen,
-              locks,
-              0);
-      if (IndexSteps.evaluatesExpressions(job, catalogStore.latest())) {
-        steps.fail(job, "the session that computed the index's expressions has ended");
-        return;
+  private void round() {
+    Map<Job.Target, TableDescriptor> unfinished = new LinkedHashMap<>();
+    for (Relation relation : catalogStore.latest().relations()) {
+      if (relation instanceof TableDescriptor table && !table.isView()) {
+        for (IndexDescriptor index : table.indexes()) {
+          if (!index.state().isPublic()) {
+            unfinished.put(new Job.Target(table.id(), index.id()), table);
+          }
+        }
       }
-      MemoryBudget memory = new MemoryBudget(SORT_BYTES, MemoryBudget.DEFAULT_BYTES, memoryPool);
-      steps.run(job, memory, new StatementProgress());
-    } catch (RuntimeException e) {
-      LOG.warn("job failed: id={}, statement={}", job.id(), job.statement(), e);
     }
+    if (!unfinished.isEmpty()) {
+      jobs.unfinished().forEach(job -> unfinished.remove(job.target()));
+    }
+    withoutJob.keySet().retainAll(unfinished.keySet());
+    unfinished.forEach((target, table) -> {
+      long now = clock.monotonicNanos();
+      if (isUnattended(table.id())
+          && now - withoutJob.computeIfAbsent(target, _ -> now) >= GRACE.toNanos()) {
+        withoutJob.remove(target);
+        startJob(target, table);
+      }
+    });
   }
 
-  /** Whoever ran it died after the last step, or somebody dropped the table. */
-  private void finish(SchemaJob job) {
-    catalogStore
-        .jobs()
-        .claim(job)
-        .ifPresent(claimed -> {
-          boolean there =
-              catalogStore
-                  .latest()
-                  .table(job.tableId())
-                  .flatMap(table -> table.findIndex(job.indexId()))
-                  .isPresent();
-          boolean wanted = job.kind() == SchemaJob.Kind.CREATE_INDEX;
-          catalogStore
-              .jobs()
-              .finish(
-                  claimed, SchemaJob.Status.SUCCEEDED, wanted && !there ? IndexSteps.DROPPED : "");
-        });
+  private void startJob(Job.Target target, TableDescriptor table) {
+    IndexDescriptor index = table.findIndex(target.indexId()).orElseThrow();
+    boolean dropped = IndexStates.isRetired(index);
+    var _ =
+        jobs.start(
+            new JobDefinition(
+                catalogStore.newId(),
+                dropped ? JobKind.DROP_INDEX : JobKind.CREATE_INDEX,
+                (dropped ? "DROP INDEX on " : "CREATE INDEX " + index.name() + " ON ")
+                    + table.name(),
+                "",
+                target,
+                new byte[0]));
   }
 }

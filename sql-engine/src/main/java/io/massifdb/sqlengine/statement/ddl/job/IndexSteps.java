@@ -5,6 +5,10 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.cluster.job.Job;
+import io.massifdb.cluster.job.JobKind;
+import io.massifdb.cluster.job.JobProgress;
+import io.massifdb.cluster.job.JobRun;
 import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.StaleCatalogException;
@@ -14,8 +18,6 @@ import io.massifdb.ddl.lock.LockOwner;
 import io.massifdb.ddl.store.CatalogCommit;
 import io.massifdb.ddl.store.CatalogReader;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.ddl.store.SchemaJob;
-import io.massifdb.ddl.store.SchemaJobs;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.bulk.IndexBackfill;
@@ -23,13 +25,10 @@ import io.massifdb.execution.bulk.IndexBackfill.Progress;
 import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.spill.SpillSpace;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.sqlengine.state.StatementErrors;
 import io.massifdb.sqlengine.state.activity.IndexProgress;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
@@ -38,12 +37,14 @@ import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
-import java.time.Duration;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -63,16 +64,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IndexSteps {
   /** The remark of a job whose index, or its table, somebody dropped while it was built. */
-  static final String DROPPED = "the index was dropped meanwhile";
+  private static final String DROPPED = "the index was dropped meanwhile";
 
-  private static final Duration NOTE = Duration.ofSeconds(2);
   private static final Progress NOTHING_LEFT = new Progress(0, null);
 
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
   private final StatementPlanner planner;
   private final SpillSpace spill;
-  private final Clock clock;
+
   private final EvaluationContext evaluation;
   private final Runnable cancelled;
   private final LockOwner locks;
@@ -88,7 +88,6 @@ public final class IndexSteps {
       CatalogStore catalogStore,
       StatementPlanner planner,
       SpillSpace spill,
-      Clock clock,
       EvaluationContext evaluation,
       Runnable cancelled,
       LockOwner locks,
@@ -97,7 +96,7 @@ public final class IndexSteps {
     this.awaitedDatabase = awaitedDatabase;
     this.planner = planner;
     this.spill = spill;
-    this.clock = clock;
+
     this.transactions = transactions;
     this.catalog = catalogStore;
     this.evaluation = evaluation;
@@ -105,160 +104,126 @@ public final class IndexSteps {
   }
 
   /** Only a session can run such a job, since the expressions may call routines. */
-  public static boolean evaluatesExpressions(SchemaJob job, CatalogSnapshot catalog) {
-    return job.kind() == SchemaJob.Kind.CREATE_INDEX
+  public static boolean evaluatesExpressions(Job job, CatalogSnapshot catalog) {
+    return job.kind() == JobKind.CREATE_INDEX
         && catalog
-            .table(job.tableId())
-            .flatMap(table -> table.findIndex(job.indexId()).map(table::expressionsOf))
+            .table(job.target().tableId())
+            .flatMap(table ->
+                table
+                    .findIndex(job.target().indexId())
+                    .filter(index -> !index.state().isPublic())
+                    .map(table::expressionsOf))
             .filter(it -> !it.isEmpty())
             .isPresent();
   }
 
-  /** Takes the unfinished index of a job away. */
-  void fail(SchemaJob job, String why) {
-    if (job.kind() == SchemaJob.Kind.CREATE_INDEX) {
-      removeUnlessPublic(job.tableId(), job.indexId());
+  /// Takes the job's index from its present state to its last one. Returns the job's result: a
+  /// remark for SHOW JOBS, usually empty.
+  public byte[] run(JobRun run, MemoryBudget memory, StatementProgress progress) {
+    Job.Target target = run.job().target();
+    if (run.job().kind() == JobKind.DROP_INDEX) {
+      drop(target.tableId(), target.indexId());
+      return new byte[0];
     }
-    jobs()
-        .find(job.id())
-        .ifPresent(present -> jobs().finish(present, SchemaJob.Status.FAILED, why));
+    return create(run, new Backfill(run, memory, progress)).getBytes(StandardCharsets.UTF_8);
   }
 
-  private SchemaJobs jobs() {
-    return catalog.jobs();
-  }
-
-  /**
-   * From where it stands to its end. An index that cannot be built is taken away again; a node that
-   * stops leaves the job to others.
-   */
-  public void run(SchemaJob job, MemoryBudget memory, StatementProgress progress) {
-    try {
-      switch (job.kind()) {
-        case CREATE_INDEX -> create(job, new Backfill(job, memory, progress));
-        case DROP_INDEX -> {
-          drop(job.tableId(), job.indexId());
-          jobs().finish(job, SchemaJob.Status.SUCCEEDED, "");
-        }
-      }
-    } catch (TakenOver _) {
-      awaitOther(job);
-    } catch (RuntimeException e) {
-      if (!isStopping(e)) {
-        fail(job, String.valueOf(e.getMessage()));
-      }
-      throw e;
-    }
-  }
-
-  /** Another node has the job. */
-  private static final class TakenOver extends RuntimeException {
-    private static final long serialVersionUID = 1;
-  }
-
-  private void awaitOther(SchemaJob job) {
-    while (true) {
-      SchemaJob now = jobs().find(job.id()).orElse(null);
-      if (now == null || now.status() == SchemaJob.Status.SUCCEEDED) {
-        return;
-      }
-      if (now.status() == SchemaJob.Status.FAILED) {
-        throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, now.error());
-      }
-      cancelled.run();
-      if (!Backoff.constant("index-job", NOTE).tryPause(clock)) {
-        throw new SqlException(SqlState.ADMIN_SHUTDOWN, "the node is stopping");
-      }
-    }
-  }
-
-  private static boolean isStopping(RuntimeException failure) {
-    return failure instanceof SqlException error && error.state().equals(SqlState.ADMIN_SHUTDOWN);
+  /// Removes those of the indexes that are not public, in one commit. It waits for no lock, since
+  /// it also follows a cancellation.
+  public void discard(List<Job.Target> indexes) {
+    inOwnTransaction(
+            before -> {
+              CatalogSnapshot after = before;
+              for (Job.Target index : indexes) {
+                after = stepped(after, index, state -> !state.isPublic(), IndexSteps::without);
+              }
+              return after;
+            })
+        .ifPresent(it ->
+            catalog.publish(
+                it, new TreeSet<>(Each.map(indexes, Job.Target::tableId)), List.of(), cancelled));
   }
 
   // ---- creating
 
   /** An index that an older node drops meanwhile counts as created before. */
-  private void create(SchemaJob job, Backfill backfill) {
-    SchemaJob last = job;
-    long table = job.tableId();
-    OptionalInt replaced = index(job).map(IndexStates::replacedBy).orElse(OptionalInt.empty());
+  private String create(JobRun run, Backfill backfill) {
+    Job.Target target = run.job().target();
+    long table = target.tableId();
+    OptionalInt replaced = index(target).map(IndexStates::replacedBy).orElse(OptionalInt.empty());
     locks.awaitOlderUsers(table, false, awaitedDatabase);
     change(
-        table,
-        job.indexId(),
+        target,
         SchemaState.DELETE_ONLY,
-        (it, index) -> it.withIndex(index.withState(SchemaState.WRITE_ONLY)));
-    if (state(job) == SchemaState.WRITE_ONLY) {
+        (it, index) -> it.withIndex(index.withState(SchemaState.WRITE_ONLY)),
+        _ -> {});
+    if (state(target) == SchemaState.WRITE_ONLY) {
       locks.awaitOlderUsers(table, false, awaitedDatabase);
-      last = backfill.run();
-      change(table, job.indexId(), SchemaState.WRITE_ONLY, IndexStates::published);
+      backfill.run();
+      // One transaction publishes the index and commits the job, so a CANCEL JOB that succeeds
+      // always finds the index unpublished.
+      change(target, SchemaState.WRITE_ONLY, IndexStates::published, run::commitTo);
     }
-    String remark = state(job) == SchemaState.PUBLIC ? "" : DROPPED;
+    String remark = state(target) == SchemaState.PUBLIC ? "" : DROPPED;
     replaced.ifPresent(id -> drop(table, id));
-    jobs().finish(last, SchemaJob.Status.SUCCEEDED, remark);
+    return remark;
   }
 
-  private Optional<IndexDescriptor> index(SchemaJob job) {
-    return catalog.latest().table(job.tableId()).flatMap(table -> table.findIndex(job.indexId()));
+  private Optional<IndexDescriptor> index(Job.Target target) {
+    return catalog.latest().table(target.tableId()).flatMap(it -> it.findIndex(target.indexId()));
   }
 
-  private @Nullable SchemaState state(SchemaJob job) {
-    return index(job).map(IndexDescriptor::state).orElse(null);
+  private @Nullable SchemaState state(Job.Target target) {
+    return index(target).map(IndexDescriptor::state).orElse(null);
   }
 
   /** Takes a step if the index is in the state before it. */
   private void change(
-      long tableId,
-      int indexId,
+      Job.Target target,
       SchemaState from,
-      BiFunction<TableDescriptor, IndexDescriptor, TableDescriptor> step) {
+      BiFunction<TableDescriptor, IndexDescriptor, TableDescriptor> step,
+      Consumer<Transaction> alongside) {
+    long tableId = target.tableId();
     int mark = locks.mark();
     try {
       try (CatalogLease lease = catalog.acquire()) {
         var _ =
             locks.lock(List.of(LockName.definition(tableId).in(LockMode.EXCLUSIVE)), lease, true);
       }
-      commit(tableId, indexId, state -> state == from, step);
+      inOwnTransaction(alongside, before -> stepped(before, target, state -> state == from, step))
+          .ifPresent(it -> catalog.publish(it, Set.of(tableId), List.of(), cancelled));
     } finally {
       locks.releaseTo(mark);
     }
   }
 
-  private void commit(
-      long tableId,
-      int indexId,
+  private static CatalogSnapshot stepped(
+      CatalogSnapshot before,
+      Job.Target target,
       Predicate<SchemaState> from,
       BiFunction<TableDescriptor, IndexDescriptor, TableDescriptor> step) {
-    inOwnTransaction(before ->
-            before
-                .table(tableId)
-                .flatMap(table ->
-                    table
-                        .findIndex(indexId)
-                        .filter(it -> from.test(it.state()))
-                        .map(it ->
-                            before.with(step.apply(table, it).withVersion(table.version() + 1))))
-                .orElse(before))
-        .ifPresent(it -> catalog.publish(it, Set.of(tableId), List.of(), cancelled));
+    return before
+        .table(target.tableId())
+        .flatMap(table ->
+            table
+                .findIndex(target.indexId())
+                .filter(it -> from.test(it.state()))
+                .map(it -> before.with(step.apply(table, it).withVersion(table.version() + 1))))
+        .orElse(before);
   }
 
   // ---- dropping
 
   private void drop(long tableId, int indexId) {
+    Job.Target target = new Job.Target(tableId, indexId);
     locks.awaitOlderUsers(tableId, true, awaitedDatabase);
     change(
-        tableId,
-        indexId,
+        target,
         SchemaState.WRITE_ONLY,
-        (it, index) -> it.withIndex(index.withState(SchemaState.DELETE_ONLY)));
+        (it, index) -> it.withIndex(index.withState(SchemaState.DELETE_ONLY)),
+        _ -> {});
     locks.awaitOlderUsers(tableId, false, awaitedDatabase);
-    change(tableId, indexId, SchemaState.DELETE_ONLY, IndexSteps::without);
-  }
-
-  /** It waits for no lock, since it also follows a cancellation. */
-  private void removeUnlessPublic(long tableId, int indexId) {
-    commit(tableId, indexId, state -> !state.isPublic(), IndexSteps::without);
+    change(target, SchemaState.DELETE_ONLY, IndexSteps::without, _ -> {});
   }
 
   private static TableDescriptor without(TableDescriptor table, IndexDescriptor index) {
@@ -274,22 +239,24 @@ public final class IndexSteps {
 
   /**
    * Fills the index while writers go on and maintain it themselves: a large table by ingestion from
-   * one snapshot, a small one in a transaction per chunk. A node that takes over begins anew.
+   * one snapshot, a small one in a transaction per chunk. A job that is resumed or taken over
+   * begins anew.
    */
   private final class Backfill {
     private final MemoryBudget memory;
     private final StatementProgress progress;
-    private SchemaJob job;
+    private final JobRun run;
+    private final Job.Target target;
     private @Nullable IndexProgress shown;
-    private long notedNanos = clock.monotonicNanos();
 
-    Backfill(SchemaJob job, MemoryBudget memory, StatementProgress progress) {
+    Backfill(JobRun run, MemoryBudget memory, StatementProgress progress) {
       this.memory = memory;
       this.progress = progress;
-      this.job = job;
+      this.run = run;
+      this.target = run.job().target();
     }
 
-    SchemaJob run() {
+    void run() {
       Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
       try {
         fill(reader);
@@ -298,15 +265,15 @@ public final class IndexSteps {
       } finally {
         reader.rollback();
       }
-      note();
-      return job;
+      report();
     }
 
     private void fill(Transaction reader) {
 
       Timestamp snapshot = reader.readTimestamp();
-      TableDescriptor table = CatalogReader.table(reader, job.tableId()).orElseThrow(Dropped::new);
-      IndexDescriptor index = table.findIndex(job.indexId()).orElseThrow(Dropped::new);
+      TableDescriptor table =
+          CatalogReader.table(reader, target.tableId()).orElseThrow(Dropped::new);
+      IndexDescriptor index = table.findIndex(target.indexId()).orElseThrow(Dropped::new);
       IndexProgress listener = new IndexProgress(progress, table, index);
       shown = listener;
       BulkServices bulk = new BulkServices(transactions, memory, spill, evaluation, this::tick);
@@ -322,26 +289,21 @@ public final class IndexSteps {
     private void inChunks(KeySpan rows) {
       for (KeySpan rest = rows; rest != null; ) {
         KeySpan span = rest;
-        rest = own(own -> chunk(own, job, span)).rest();
+        rest = own(own -> chunk(own, target, span)).rest();
         tick();
       }
     }
 
     private void tick() {
       cancelled.run();
-      if (clock.monotonicNanos() - notedNanos > NOTE.toNanos()) {
-        note();
-        if (state(job) == null) {
-          throw new Dropped();
-        }
+      report();
+      if (state(target) == null) {
+        throw new Dropped();
       }
     }
 
-    /** Also renews the claim on the job. */
-    private void note() {
-      long rows = shown == null ? 0 : shown.rows();
-      job = jobs().proceed(job, job.at(rows, null)).orElseThrow(TakenOver::new);
-      notedNanos = clock.monotonicNanos();
+    private void report() {
+      run.report(new JobProgress(0, shown == null ? 0 : shown.rows(), 0));
     }
   }
 
@@ -352,14 +314,14 @@ public final class IndexSteps {
   }
 
   /** Under the present catalog: the table may have changed since the last chunk. */
-  private Progress chunk(Transaction own, SchemaJob job, KeySpan from) {
+  private Progress chunk(Transaction own, Job.Target target, KeySpan from) {
     try (CatalogLease lease = catalog.acquire()) {
       if (catalog.needsFences()) {
-        catalog.touch(lease, Set.of(job.tableId()), cancelled);
+        catalog.touch(lease, Set.of(target.tableId()), cancelled);
       }
       own.limitTo(lease::expiry);
-      TableDescriptor table = lease.snapshot().table(job.tableId()).orElse(null);
-      IndexDescriptor index = table == null ? null : table.findIndex(job.indexId()).orElse(null);
+      TableDescriptor table = lease.snapshot().table(target.tableId()).orElse(null);
+      IndexDescriptor index = table == null ? null : table.findIndex(target.indexId()).orElse(null);
       if (table == null || index == null) {
         return NOTHING_LEFT;
       }
@@ -379,7 +341,13 @@ public final class IndexSteps {
 
   /** Empty when there was nothing to change. */
   public Optional<CatalogCommit> inOwnTransaction(UnaryOperator<CatalogSnapshot> change) {
+    return inOwnTransaction(_ -> {}, change);
+  }
+
+  private Optional<CatalogCommit> inOwnTransaction(
+      Consumer<Transaction> alongside, UnaryOperator<CatalogSnapshot> change) {
     return own(own -> {
+      alongside.accept(own);
       Optional<CatalogCommit> written = catalog.write(own, change);
       own.commit();
       return written;
