@@ -3,13 +3,13 @@ package io.massifdb.planner.translate;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.piece.Computes;
@@ -125,7 +125,7 @@ final class WindowTranslator {
     Map<Integer, Integer> columns = new LinkedHashMap<>();
     for (int i = 0; i < projections.size(); i++) {
       if (projections.get(i) instanceof RexInputRef column
-          && hasOneForm(RelTypes.toSqlType(column.getType()).kind())
+          && hasOneForm(RelTypes.toSqlType(column.getType()))
           && !Trees.anyPart(
               projections,
               it ->
@@ -136,9 +136,10 @@ final class WindowTranslator {
     return columns;
   }
 
-  private static boolean hasOneForm(TypeKind kind) {
-    return switch (kind) {
-      case BOOLEAN, INT2, INT4, INT8, TEXT, VARCHAR, UUID, DATE, TIMESTAMP, TIMESTAMPTZ -> true;
+  private static boolean hasOneForm(SqlType type) {
+    return switch (type.kind()) {
+      case TEXT, VARCHAR -> KeyCodec.isExact(type);
+      case BOOLEAN, INT2, INT4, INT8, UUID, DATE, TIMESTAMP, TIMESTAMPTZ -> true;
       default -> false;
     };
   }

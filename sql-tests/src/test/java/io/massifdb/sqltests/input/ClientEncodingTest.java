@@ -48,6 +48,10 @@ final class ClientEncodingTest {
               windows.execute("SELECT array_agg(" + WORD + ") FROM words", 1).values().getFirst())
           .endsWith(ByteClient.int32(2) + WORD);
       assertThat(windows.query("TABLE " + WORD).field('M')).contains('"' + WORD + '"');
+      windows.values("SET my.word = '" + WORD + "'");
+      assertThat(windows.values("SHOW my.word")).containsExactly(WORD);
+      assertThat(windows.values("EXPLAIN SELECT * FROM words WHERE " + WORD + " = 'x'"))
+          .anyMatch(line -> line.contains(WORD));
       windows.values("LISTEN " + WORD);
       unicode.values(utf8("NOTIFY é€, '€'"));
       assertThat(windows.awaitNotification()).isEqualTo(WORD + ":\u0080");

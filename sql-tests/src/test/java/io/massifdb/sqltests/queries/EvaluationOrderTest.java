@@ -144,4 +144,19 @@ class EvaluationOrderTest {
             .getCopyAPI()
             .copyIn("COPY t (k) FROM STDIN", new StringReader(lines));
   }
+
+  @Test
+  void aConditionThatTellsEqualTextsApartStaysAboveAWindow() throws SQLException {
+    try (Connection one = CLUSTER.connect(0)) {
+      run(
+          one,
+          "CREATE COLLATION no_case (provider = icu, locale = 'und-u-ks-level2', deterministic ="
+              + " false)",
+          "CREATE TABLE letters (x text COLLATE no_case)",
+          "INSERT INTO letters VALUES ('a'), ('A'), ('b')");
+      String counts = "SELECT n FROM (SELECT x, count(*) OVER (PARTITION BY x) n FROM letters) s";
+      assertThat(rows(one, counts + " WHERE ascii(x) = 97")).containsExactly("2");
+      assertThat(rows(one, counts + " WHERE x COLLATE \"C\" = 'A'")).containsExactly("2");
+    }
+  }
 }
