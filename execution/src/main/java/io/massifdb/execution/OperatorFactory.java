@@ -137,20 +137,7 @@ public final class OperatorFactory implements OperatorBuilder {
 
   private OperatorFactory(ExecutionContext session, ScopedEvaluation evaluation) {
     this.evaluation = evaluation;
-    this.context =
-        new ExecutionContext(
-            session.data(),
-            evaluation,
-            session.memory(),
-            session.spill(),
-            session.rowIds(),
-            session.systemTables(),
-            session.system(),
-            session.profile(),
-            session.references(),
-            session.order(),
-            session.partitions(),
-            session.parts());
+    this.context = session.withEvaluation(evaluation);
     this.changed = new ChangedRows(context);
   }
 

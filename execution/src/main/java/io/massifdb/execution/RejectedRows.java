@@ -5,7 +5,6 @@ import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.GeneratedColumns;
 import io.massifdb.execution.write.row.IndexValues;
@@ -123,7 +122,7 @@ public final class RejectedRows {
   }
 
   private boolean hasDuplicateKey(Batch row, SqlException failure) {
-    @Nullable Object[] values = new RowWrites(row).row(0);
+    @Nullable Object[] values = row.datums(0);
     return table.indexes().stream()
         .anyMatch(index -> isShown(table, index, values, failure, evaluation));
   }

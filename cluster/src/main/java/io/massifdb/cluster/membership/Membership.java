@@ -458,9 +458,4 @@ public final class Membership {
     }
     return reply;
   }
-
-  /** The transport that requests come through. */
-  public NettyTransport transport() {
-    return transport;
-  }
 }

@@ -36,10 +36,6 @@ public final class NodeAddresses implements AddressBook {
         .noneMatch(later -> later.rpcAddress().equals(address));
   }
 
-  public Optional<NodeDescriptor> find(NodeId node) {
-    return Optional.ofNullable(members.get(node));
-  }
-
   public Locality locality(NodeId node) {
     NodeDescriptor member = members.get(node);
     return member == null ? Locality.NONE : member.locality();

@@ -23,14 +23,6 @@ public final class Buckets {
     this.sum = sum;
   }
 
-  public double[] bounds() {
-    return bounds.clone();
-  }
-
-  public long[] counts() {
-    return counts.clone();
-  }
-
   public double sum() {
     return sum;
   }

@@ -13,9 +13,14 @@ import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.execution.write.row.RowText;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.planner.plan.Locking;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -231,6 +236,37 @@ public final class IndexCheck {
 
     private void report(Kind kind, @Nullable Object[] row, String detail) {
       report.accept(new Problem(kind, index.name(), text.key(row), detail));
+    }
+  }
+
+  /// The stored entries of one index in key order, read a chunk at a time.
+  static final class Entries implements AutoCloseable {
+    private final DataAccess.Chunks chunks;
+    private final Runnable cancelled;
+    private Iterator<KeyValue> chunk = Collections.emptyIterator();
+
+    Entries(DataAccess data, IndexLayout index, Runnable cancelled) {
+      this.chunks = data.scan(KeySpans.of(index.span()), false, null, 0, Locking.NONE);
+      this.cancelled = cancelled;
+    }
+
+    /// Null at the end.
+    @Nullable KeyValue next() {
+      Work.checkpoint();
+      while (!chunk.hasNext()) {
+        cancelled.run();
+        DataAccess.Chunk next = chunks.next();
+        if (next == null) {
+          return null;
+        }
+        chunk = next.pairs().iterator();
+      }
+      return chunk.next();
+    }
+
+    @Override
+    public void close() {
+      chunks.close();
     }
   }
 }

@@ -104,55 +104,32 @@ public record ExecutionContext(
   }
 
   public ExecutionContext withData(DataAccess other) {
-    return new ExecutionContext(
-        other,
-        evaluation,
-        memory,
-        spill,
-        rowIds,
-        systemTables,
-        system,
-        profile,
-        references,
-        order,
-        partitions,
-        parts);
+    return with(other, evaluation, profile, references, parts);
+  }
+
+  public ExecutionContext withEvaluation(EvaluationContext other) {
+    return with(data, other, profile, references, parts);
   }
 
   public ExecutionContext withReferences(ReferenceEvents other) {
-    return new ExecutionContext(
-        data,
-        evaluation,
-        memory,
-        spill,
-        rowIds,
-        systemTables,
-        system,
-        profile,
-        other,
-        order,
-        partitions,
-        parts);
+    return with(data, evaluation, profile, other, parts);
   }
 
   public ExecutionContext withProfile(@Nullable PlanProfile other) {
-    return new ExecutionContext(
-        data,
-        evaluation,
-        memory,
-        spill,
-        rowIds,
-        systemTables,
-        system,
-        other,
-        references,
-        order,
-        partitions,
-        parts);
+    return with(data, evaluation, other, references, parts);
   }
 
   /// For a plan that runs only once, whose parts must not take the places of those that are kept.
   public ExecutionContext withoutParts() {
+    return with(data, evaluation, profile, references, PlanParts.NONE);
+  }
+
+  private ExecutionContext with(
+      DataAccess data,
+      EvaluationContext evaluation,
+      @Nullable PlanProfile profile,
+      ReferenceEvents references,
+      PlanParts parts) {
     return new ExecutionContext(
         data,
         evaluation,
@@ -165,6 +142,6 @@ public record ExecutionContext(
         references,
         order,
         partitions,
-        PlanParts.NONE);
+        parts);
   }
 }

@@ -106,15 +106,6 @@ public final class RowStore implements AutoCloseable {
     return new Batch(rows, columns);
   }
 
-  /// The row as datums.
-  @Nullable Object[] row(int index) {
-    @Nullable Object[] row = new @Nullable Object[columns.length];
-    for (int c = 0; c < row.length; c++) {
-      row[c] = columns[c].get(index);
-    }
-    return row;
-  }
-
   /// Up to a batch of the rows that the order lists, from a place in it.
   public Batch slice(int @Nullable [] order, int from, int end) {
     int count = Math.min(Batch.CAPACITY, end - from);

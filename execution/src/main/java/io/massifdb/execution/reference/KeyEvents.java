@@ -2,7 +2,6 @@ package io.massifdb.execution.reference;
 
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.spill.Workspace;
 import io.massifdb.expression.call.EvaluationContext;
@@ -111,7 +110,7 @@ public final class KeyEvents implements AutoCloseable {
     KeyEvents orphans = new KeyEvents(keyOid, kind, types, workspace);
     Consumer<Batch> search =
         rows -> {
-          IntConsumer keep = row -> orphans.add(new RowWrites(rows).row(row));
+          IntConsumer keep = row -> orphans.add(rows.datums(row));
           Map<Key, Integer> wanted = ParentKeys.of(check, rows, _ -> false, evaluation, keep);
           List<Integer> firstRows = List.copyOf(wanted.values());
           data.requirePresent(List.copyOf(wanted.keySet()), i -> keep.accept(firstRows.get(i)));

@@ -6,7 +6,6 @@ import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.execution.write.row.Exclusion;
@@ -107,12 +106,12 @@ final class ConflictResolver {
   /// @param written gets each row that was inserted or updated, as it is now and then as it was,
   ///   and its place in the batch
   void write(Batch batch, ObjIntConsumer<@Nullable Object[]> written) {
-    RowWrites source = new RowWrites(arbiterValues.ofNew(batch));
+    Batch source = arbiterValues.ofNew(batch);
     for (int from = 0; from < batch.size(); from += Batch.CAPACITY) {
       context.evaluation().checkCancelled();
       List<@Nullable Object[]> rows = new ArrayList<>();
       for (int i = from; i < Math.min(batch.size(), from + Batch.CAPACITY); i++) {
-        rows.add(source.row(i));
+        rows.add(source.datums(i));
       }
       write(rows, from, written);
     }
@@ -207,7 +206,7 @@ final class ConflictResolver {
     stale.requireNone(Collections.singletonList(present), "updated");
     Batch filled = generated.fill(assigned);
     constraints.test(filled);
-    @Nullable Object[] row = new RowWrites(indexValues.ofNew(filled)).row(0);
+    @Nullable Object[] row = indexValues.ofNew(filled).datums(0);
     indexValues.ofStored(present);
     leaving.updated(present, row);
     writer.removeOld(present, row);
@@ -223,8 +222,7 @@ final class ConflictResolver {
   /// The new row as the BEFORE UPDATE triggers leave it; null when one skips it.
   private @Nullable Batch afterTriggers(@Nullable Object[] present, Batch assigned) {
     @Nullable Object[] row =
-        triggers.before(
-            Trigger.Event.UPDATE, present, generated.cleared(new RowWrites(assigned).row(0)));
+        triggers.before(Trigger.Event.UPDATE, present, generated.cleared(assigned.datums(0)));
     return row == null ? null : batchOf(row);
   }
 

@@ -3,7 +3,6 @@ package io.massifdb.execution.write;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.execution.write.row.IndexValues;
@@ -41,9 +40,8 @@ public final class DeleteOperator extends WritingOperator {
   }
 
   private void deleteOneByOne(Batch batch) {
-    RowWrites old = new RowWrites(batch);
     for (int i = 0; i < batch.size(); i++) {
-      @Nullable Object[] row = old.row(i, 0, table.columns().size());
+      @Nullable Object[] row = batch.datums(i, 0, table.columns().size());
       if (triggers.before(Trigger.Event.DELETE, row, row) != null) {
         delete(batch.select(new int[] {batch.row(i)}, 1));
       }
@@ -52,9 +50,9 @@ public final class DeleteOperator extends WritingOperator {
 
   private void delete(Batch batch) {
     stale.requireNone(batch, "deleted");
-    RowWrites old = new RowWrites(indexValues.ofStored(batch));
+    Batch old = indexValues.ofStored(batch);
     for (int i = 0; i < batch.size(); i++) {
-      @Nullable Object[] row = old.row(i, 0, table.columns().size());
+      @Nullable Object[] row = old.datums(i, 0, table.columns().size());
       writer.delete(row);
       leaving.deleted(row);
       references.removed(row, null);

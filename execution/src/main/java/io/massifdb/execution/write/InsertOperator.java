@@ -6,7 +6,6 @@ import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.execution.write.row.GeneratedColumns;
@@ -120,17 +119,15 @@ public final class InsertOperator extends WritingOperator {
 
   private Batch writeOneByOne(Batch rows, @Nullable ConflictResolver resolver) {
     BatchBuilder written = new BatchBuilder(resolver == null ? tableTypes() : pairTypes());
-    RowWrites proposed = new RowWrites(rows);
     for (int i = 0; i < rows.size(); i++) {
       if (i % Batch.CAPACITY == 0) {
         // Triggers seldom change keys, so the checks of these rows can share a round trip.
         context
             .data()
-            .readAhead(
-                uniqueKeys(proposed, i, Math.min(rows.size(), i + Batch.CAPACITY)), List.of());
+            .readAhead(uniqueKeys(rows, i, Math.min(rows.size(), i + Batch.CAPACITY)), List.of());
       }
       rowsBegun++;
-      @Nullable Object[] row = triggers.before(Trigger.Event.INSERT, null, proposed.row(i));
+      @Nullable Object[] row = triggers.before(Trigger.Event.INSERT, null, rows.datums(i));
       Batch stored = row == null ? null : store(tableRow(row), resolver);
       if (stored != null && stored.size() > 0) {
         written.append(stored.columns(), stored.row(0));
@@ -145,9 +142,9 @@ public final class InsertOperator extends WritingOperator {
     return rowsBegun > rowsDone ? OptionalInt.of(rowsDone) : OptionalInt.empty();
   }
 
-  private List<Key> uniqueKeys(RowWrites rows, int from, int to) {
+  private List<Key> uniqueKeys(Batch rows, int from, int to) {
     return IntStream.range(from, to)
-        .mapToObj(rows::row)
+        .mapToObj(rows::datums)
         .flatMap(it -> writer.checkedKeys(it).stream())
         .distinct()
         .toList();
@@ -162,9 +159,9 @@ public final class InsertOperator extends WritingOperator {
   }
 
   private Batch insert(Batch batch) {
-    RowWrites rows = new RowWrites(indexValues.ofNew(batch));
+    Batch rows = indexValues.ofNew(batch);
     for (int i = 0; i < batch.size(); i++) {
-      @Nullable Object[] inserted = rows.row(i);
+      @Nullable Object[] inserted = rows.datums(i);
       writer.insert(inserted);
       references.written(null, inserted);
       changed.addVersion(table, inserted);

@@ -4,7 +4,6 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.row.RowConstraints;
 import io.massifdb.expression.tree.Expression;
@@ -67,23 +66,21 @@ public final class InsteadOfOperator extends WritingOperator {
   @Override
   protected void write(RowSpool rows) {
     rows.forEach(batch -> {
-      RowWrites given = new RowWrites(batch);
-      RowWrites proposed =
+      Batch proposed =
           newRow == null
-              ? given
-              : new RowWrites(
-                  new Batch(
-                      batch.rowCount(),
-                      newRow.evaluate(batch, context.evaluation()),
-                      batch.selection(),
-                      batch.size()));
+              ? batch
+              : new Batch(
+                  batch.rowCount(),
+                  newRow.evaluate(batch, context.evaluation()),
+                  batch.selection(),
+                  batch.size());
       int width = table.columns().size();
       for (int i = 0; i < batch.size(); i++) {
         @Nullable Object[] row =
             triggers.before(
                 event,
-                event == Trigger.Event.INSERT ? null : given.row(i, 0, width),
-                proposed.row(i, 0, width));
+                event == Trigger.Event.INSERT ? null : batch.datums(i, 0, width),
+                proposed.datums(i, 0, width));
         if (row != null) {
           written(row, rowOf(batch, i, rows.types()));
         }

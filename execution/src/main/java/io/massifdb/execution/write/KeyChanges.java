@@ -2,7 +2,6 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.vector.Batch;
@@ -72,10 +71,9 @@ public final class KeyChanges {
   /// @param moves whether a row of that batch goes to another partition
   public void add(TableLayout table, Batch old, Batch updated, IntPredicate moves) {
     List<Integer> columns = keyColumns(table);
-    RowWrites oldRows = new RowWrites(old);
     for (int i = 0; i < old.size(); i++) {
       int at = i;
-      @Nullable Object[] row = oldRows.row(i, 0, table.columns().size());
+      @Nullable Object[] row = old.datums(i, 0, table.columns().size());
       Key key = table.primary().key(row);
       rows.put(old.row(i), key);
       if (moves.test(old.row(i))

@@ -2,7 +2,6 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.vector.Batch;
@@ -37,11 +36,10 @@ final class StaleRows {
     if (!mayBeStale()) {
       return;
     }
-    RowWrites source = new RowWrites(rows);
     for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
       List<@Nullable Object[]> old = new ArrayList<>();
       for (int i = from; i < Math.min(rows.size(), from + Batch.CAPACITY); i++) {
-        old.add(source.row(i, 0, table.columns().size()));
+        old.add(rows.datums(i, 0, table.columns().size()));
       }
       requireNone(old, verb);
     }

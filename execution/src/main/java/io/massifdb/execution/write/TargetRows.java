@@ -2,7 +2,6 @@ package io.massifdb.execution.write;
 
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.operator.sort.ExternalSort;
 import io.massifdb.execution.operator.sort.RowOrder;
 import io.massifdb.execution.spill.RowSpool;
@@ -56,9 +55,8 @@ public final class TargetRows {
   private Batch claim(Batch batch, String verb) {
     int[] selection = new int[batch.size()];
     int count = 0;
-    RowWrites rows = new RowWrites(batch);
     for (int i = 0; i < batch.size(); i++) {
-      @Nullable Object[] row = rows.row(i, 0, table.columns().size());
+      @Nullable Object[] row = batch.datums(i, 0, table.columns().size());
       if (!changed.contains(table, row)) {
         changed.add(table, row);
         selection[count++] = batch.row(i);
@@ -88,9 +86,8 @@ public final class TargetRows {
     Set<Key> seen = new HashSet<>();
     int[] selection = new int[batch.size()];
     int count = 0;
-    RowWrites rows = new RowWrites(batch);
     for (int i = 0; i < batch.size(); i++) {
-      if (seen.add(table.primary().key(rows.row(i, 0, table.columns().size())))) {
+      if (seen.add(table.primary().key(batch.datums(i, 0, table.columns().size())))) {
         selection[count++] = batch.row(i);
       }
     }

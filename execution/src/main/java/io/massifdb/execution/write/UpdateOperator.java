@@ -4,7 +4,6 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.operator.scan.PointGetOperator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
@@ -143,14 +142,13 @@ public final class UpdateOperator extends WritingOperator {
 
   /// @param pairs gets the rows whose references are to be checked
   private void updateOneByOne(Batch old, List<SqlType> types, RowSpool pairs) {
-    RowWrites oldRows = new RowWrites(old);
-    RowWrites newRows = new RowWrites(assigned(old));
+    Batch newRows = assigned(old);
     for (int i = 0; i < old.size(); i++) {
       @Nullable Object[] newRow =
           triggers.before(
               Trigger.Event.UPDATE,
-              oldRows.row(i, 0, table.columns().size()),
-              generated.cleared(newRows.row(i)));
+              old.datums(i, 0, table.columns().size()),
+              generated.cleared(newRows.datums(i)));
       if (newRow != null) {
         Batch pair = removeOld(rowOf(old, i, types), tableRow(newRow));
         addNew(pair, false);
@@ -174,21 +172,18 @@ public final class UpdateOperator extends WritingOperator {
     constraints.test(filled);
     Batch changed = indexValues.ofNew(filled);
     Batch old = indexValues.ofStored(input);
-    RowWrites oldRows = new RowWrites(old);
-    RowWrites newRows = new RowWrites(changed);
     for (int i = 0; i < old.size(); i++) {
-      writer.removeOld(oldRows.row(i, 0, table.columns().size()), newRows.row(i));
+      writer.removeOld(old.datums(i, 0, table.columns().size()), changed.datums(i));
     }
     return beside(changed, old);
   }
 
   /// @param checksNext whether the references of just these rows are checked next
   private void addNew(Batch pairs, boolean checksNext) {
-    RowWrites rows = new RowWrites(pairs);
     int width = table.columns().size();
     for (int i = 0; i < pairs.size(); i++) {
-      @Nullable Object[] newRow = rows.row(i, 0, width);
-      @Nullable Object[] oldRow = rows.row(i, width, 2 * width);
+      @Nullable Object[] newRow = pairs.datums(i, 0, width);
+      @Nullable Object[] oldRow = pairs.datums(i, width, 2 * width);
       leaving.updated(oldRow, newRow);
       writer.addNew(oldRow, newRow);
       targets.noteChanged(newRow);

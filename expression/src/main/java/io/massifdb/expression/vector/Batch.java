@@ -75,6 +75,20 @@ public final class Batch {
     return columns[column].get(row(i));
   }
 
+  /// The values of the i-th living row.
+  public @Nullable Object[] datums(int i) {
+    return datums(i, 0, columns.length);
+  }
+
+  /// The values of the i-th living row in the columns from `from` to just before `end`.
+  public @Nullable Object[] datums(int i, int from, int end) {
+    @Nullable Object[] values = new @Nullable Object[end - from];
+    for (int c = from; c < end; c++) {
+      values[c - from] = get(i, c);
+    }
+    return values;
+  }
+
   /// The same columns with other living rows.
   public Batch select(int[] rows, int count) {
     return new Batch(rowCount, columns, rows, count);

@@ -9,7 +9,6 @@ import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.login.Logins;
-import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.audit.AuditLog;
 import io.netty.bootstrap.ServerBootstrap;
@@ -63,22 +62,7 @@ public final class SqlServer implements AutoCloseable {
    * @param listen {@code host:port}; port 0 takes a free one; empty for no listener
    * @param trust any user without password
    * @param tls null: no TLS
-   */
-  public SqlServer(String listen, boolean trust, @Nullable SslContext tls, RandomSource random) {
-    this(
-        listen,
-        trust,
-        tls,
-        random,
-        LoginSettings.DEFAULT,
-        AuditLog.OFF,
-        new VirtualThreadScheduler(),
-        null);
-  }
-
-  /**
-   * As above, with the threads on which sessions run.
-   *
+   * @param sessions the threads on which sessions run
    * @param shared loops that the caller closes afterwards; null: the server starts its own
    */
   public SqlServer(

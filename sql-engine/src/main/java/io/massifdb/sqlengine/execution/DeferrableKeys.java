@@ -6,7 +6,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.Names;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.write.row.DuplicateKeys;
 import io.massifdb.execution.write.row.Exclusion;
@@ -115,10 +114,9 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
         new Exclusion(layout, layout.index(index.id()), statements.guardedData(), evaluation);
     keys.spooled()
         .forEach(batch -> {
-          RowWrites rows = new RowWrites(batch);
           List<@Nullable Object[]> values = new ArrayList<>();
           for (int i = 0; i < batch.size(); i++) {
-            values.add(rows.row(i));
+            values.add(batch.datums(i));
           }
           // The caller has the whole check repeated.
           statements.guardedData().guardRepeatably(() -> exclusion.checkHolders(values), 0, null);
@@ -137,10 +135,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
               if (found != null) {
                 TableLayout layout = layout(table);
                 throw DuplicateKeys.error(
-                    layout,
-                    layout.index(index.id()),
-                    new RowWrites(found).row(0),
-                    statements.evaluation());
+                    layout, layout.index(index.id()), found.datums(0), statements.evaluation());
               }
               return table;
             });

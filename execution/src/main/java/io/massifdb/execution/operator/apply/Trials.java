@@ -3,8 +3,12 @@ package io.massifdb.execution.operator.apply;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
+import io.massifdb.execution.usage.TableUsage;
 import io.massifdb.expression.SqlException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -89,5 +93,28 @@ final class Trials {
   /// The last trial takes the place of a real run, so its reads count in the statistics.
   void countReads() {
     usage.tell(reads.usage());
+  }
+
+  /// What a trial has read. It counts only if the trial takes the place of a real run.
+  static final class HeldUsage implements TableUsage {
+    private final List<Consumer<TableUsage>> held = new ArrayList<>();
+
+    @Override
+    public void read(long tableId, int indexId, long scans, long entries) {
+      held.add(usage -> usage.read(tableId, indexId, scans, entries));
+    }
+
+    @Override
+    public void fetched(long tableId, int indexId, long rows) {
+      held.add(usage -> usage.fetched(tableId, indexId, rows));
+    }
+
+    void tell(TableUsage usage) {
+      held.forEach(report -> report.accept(usage));
+    }
+
+    void clear() {
+      held.clear();
+    }
   }
 }

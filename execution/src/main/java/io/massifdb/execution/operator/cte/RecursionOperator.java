@@ -30,10 +30,6 @@ public final class RecursionOperator implements Operator {
     @Nullable RowStore rows() {
       return rows;
     }
-
-    void set(@Nullable RowStore newRows) {
-      rows = newRows;
-    }
   }
 
   public RecursionOperator(

@@ -7,7 +7,6 @@ import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.GivenRows;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.scan.SpanEncoder;
 import io.massifdb.execution.reference.KeyEvents;
@@ -131,7 +130,7 @@ public final class PipelinedPlans {
                       given.size()));
       rows = new IndexValues(insert.table(), context).ofNew(rows);
       for (int i = 0; i < rows.size(); i++) {
-        @Nullable Object[] row = new RowWrites(rows).row(i);
+        @Nullable Object[] row = rows.datums(i);
         for (IndexLayout index : insert.table().indexes()) {
           if (index.mayConflict(row)) {
             reads.add(KeyRead.ofRow(index.key(row), strength));

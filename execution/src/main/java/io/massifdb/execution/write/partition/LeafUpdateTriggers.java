@@ -6,7 +6,6 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.expression.call.EvaluationContext;
@@ -56,6 +55,6 @@ final class LeafUpdateTriggers {
   }
 
   private @Nullable Object[] inLeaf(Batch row) {
-    return new RowWrites(new Batch(1, fromParent.evaluate(row, evaluation))).row(0);
+    return new Batch(1, fromParent.evaluate(row, evaluation)).datums(0);
   }
 }

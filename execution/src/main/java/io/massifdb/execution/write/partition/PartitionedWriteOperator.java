@@ -7,7 +7,6 @@ import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.KeyChanges;
@@ -300,7 +299,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   }
 
   /// The old rows, with the columns of their leaf.
-  private RowWrites oldRows(PartitionTarget target, Batch pairs) {
+  private Batch oldRows(PartitionTarget target, Batch pairs) {
     Batch old =
         new Batch(
             pairs.rowCount(),
@@ -308,20 +307,20 @@ public final class PartitionedWriteOperator extends WritingOperator {
             pairs.selection(),
             pairs.size());
     Expressions inLeaf = new Expressions(requireNonNull(target.insert()).row());
-    return new RowWrites(computed(inLeaf, old));
+    return computed(inLeaf, old);
   }
 
   private void noteMoved(PartitionTarget target, Batch pairs) {
-    RowWrites rows = oldRows(target, pairs);
+    Batch rows = oldRows(target, pairs);
     LeavingKeys keys = leavingKeys(target);
-    IntStream.range(0, pairs.size()).forEach(i -> keys.noteMoved(rows.row(i)));
+    IntStream.range(0, pairs.size()).forEach(i -> keys.noteMoved(rows.datums(i)));
   }
 
   /// The rows were locked for an update, which admits those who refer to their keys.
   private void lockLeaving(PartitionTarget target, Batch pairs) {
-    RowWrites rows = oldRows(target, pairs);
+    Batch rows = oldRows(target, pairs);
     LeavingKeys keys = leavingKeys(target);
-    IntStream.range(0, pairs.size()).forEach(i -> keys.moved(rows.row(i)));
+    IntStream.range(0, pairs.size()).forEach(i -> keys.moved(rows.datums(i)));
     keys.lock();
   }
 
@@ -341,7 +340,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
         new ReferenceWatch(table, List.of(), update.referenced(), List.of(), context);
     if (inserted.size() == 0) {
       // A trigger has skipped the one row, which is gone then.
-      references.removed(new RowWrites(pairs).row(0, width, 2 * width), null);
+      references.removed(pairs.datums(0, width, 2 * width), null);
       return inserted;
     }
     Batch result =
@@ -349,9 +348,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
             inserted,
             new Batch(
                 pairs.size(), Arrays.copyOfRange(pairs.columns(), width, pairs.columnCount())));
-    RowWrites rows = new RowWrites(result);
     for (int i = 0; i < result.size(); i++) {
-      references.removed(rows.row(i, width, 2 * width), rows.row(i, 0, width));
+      references.removed(result.datums(i, width, 2 * width), result.datums(i, 0, width));
     }
     return result;
   }
@@ -365,8 +363,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
           boolean replaces = rows.columnCount() > width && rows.get(i, replacedKey) != null;
           triggers.after(
               replaces ? Trigger.Event.UPDATE : Trigger.Event.INSERT,
-              replaces ? written.row(i, width, 2 * width) : null,
-              written.row(i, 0, width));
+              replaces ? written.datums(i, width, 2 * width) : null,
+              written.datums(i, 0, width));
         });
   }
 
@@ -389,19 +387,21 @@ public final class PartitionedWriteOperator extends WritingOperator {
         pairs,
         (written, i) ->
             triggers.after(
-                Trigger.Event.UPDATE, written.row(i, width, 2 * width), written.row(i, 0, width)));
+                Trigger.Event.UPDATE,
+                written.datums(i, width, 2 * width),
+                written.datums(i, 0, width)));
   }
 
   private void deleted(Batch rows) {
     done(
-        rows, (written, i) -> triggers.after(Trigger.Event.DELETE, written.row(i, 0, width), null));
+        rows,
+        (written, i) -> triggers.after(Trigger.Event.DELETE, written.datums(i, 0, width), null));
   }
 
   /// @param transition adds a row to the transition tables of the statement triggers
-  private void done(Batch rows, ObjIntConsumer<RowWrites> transition) {
+  private void done(Batch rows, ObjIntConsumer<Batch> transition) {
     if (!plan.duties().triggers().isEmpty()) {
-      RowWrites written = new RowWrites(rows);
-      IntStream.range(0, rows.size()).forEach(i -> transition.accept(written, i));
+      IntStream.range(0, rows.size()).forEach(i -> transition.accept(rows, i));
     }
     count(rows.size());
     returnRows(rows);

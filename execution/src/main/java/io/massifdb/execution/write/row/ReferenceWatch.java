@@ -4,7 +4,6 @@ import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.operator.RowWrites;
 import io.massifdb.execution.reference.KeyEvents.Kind;
 import io.massifdb.execution.reference.ParentKeys;
 import io.massifdb.expression.ShownValues;
@@ -202,7 +201,7 @@ public final class ReferenceWatch {
         if (!isCheckedLater(check)) {
           throw mixed(check);
         }
-        @Nullable Object[] row = new RowWrites(rows).row(i);
+        @Nullable Object[] row = rows.datums(i);
         context
             .data()
             .withChecks(() -> note(check.keyOid(), Kind.PARTLY_NULL, check.columns(), row));
@@ -259,7 +258,7 @@ public final class ReferenceWatch {
 
   private void missing(ReferenceCheck check, Batch rows, int row) {
     if (isCheckedLater(check)) {
-      note(check.keyOid(), Kind.MISSING, check.columns(), new RowWrites(rows).row(row));
+      note(check.keyOid(), Kind.MISSING, check.columns(), rows.datums(row));
       return;
     }
     throw violation(check, rows, row);

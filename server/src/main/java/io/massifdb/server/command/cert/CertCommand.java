@@ -185,4 +185,18 @@ public final class CertCommand {
   private ParameterException usage(String command, String message) {
     return new ParameterException(Objects.requireNonNull(spec).subcommands().get(command), message);
   }
+
+  /** The directory of the authority, which all {@code cert} commands take. */
+  static final class CertsOption {
+    @Option(
+        names = "--certs",
+        paramLabel = "DIR",
+        defaultValue = "${env:MASSIF_CERTS:-certs}",
+        description = "directory of the certificates (default: MASSIF_CERTS, or certs)")
+    private Path directory = Path.of("certs");
+
+    Path directory() {
+      return directory;
+    }
+  }
 }
