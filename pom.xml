@@ -52,17 +52,16 @@
     <argLine/>
     <!-- Tests run much code a few times: the optimising JIT would take a core and give little back. -->
     <massif.test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m</massif.test.jit>
-    <!-- JVMs that run the tests of server, simulation and distribution, beside which little else builds. -->
+    <!-- The tests of server and sql-tests often wait for a cluster, so they run in two JVMs. -->
     <massif.test.forks>2</massif.test.forks>
-    <!-- Tests with the tag "long" run with -Dmassif.long. A second tag names their part of .ci/run. -->
-    <massif.test.excluded>long</massif.test.excluded>
+    <!-- JUnit tags that "mvn verify" leaves out. The profiles of the same names run them. -->
+    <massif.test.excluded>slow,long</massif.test.excluded>
     <massif.processes.required>true</massif.processes.required>
-    <!-- The build directory of each module; the profile "quick" has its own. -->
+    <!-- The build directory of each module; the profiles "quick" and "lint" have their own. -->
     <massif.target>target</massif.target>
     <!-- Modules that no application depends on set this, and get no Maven artifacts in the profile "release". -->
     <maven.deploy.skip>false</maven.deploy.skip>
     <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
-    <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</errorprone.options>
     <!-- Libraries, in alphabetical order. -->
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
@@ -81,6 +80,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jackson.version>2.18.6</jackson.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
     <!-- Indexes hold its sort keys: see docs/formats before you change it. -->
     <icu4j.version>76.1</icu4j.version>
@@ -258,49 +258,18 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
         <configuration>
-          <fork>true</fork>
           <showWarnings>true</showWarnings>
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
             <arg>-Xlint:all,-path,-classfile,-this-escape,-try,-processing,-serial,-requires-automatic,-requires-transitive-automatic</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <!-- Each javac lives for seconds: the optimising JIT and a concurrent collector never pay off. -->
+            <!-- Maven forks javac unless it runs on a JDK 25 itself. A fork lives for seconds, so the optimising JIT never pays off. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
             <arg>-J-Xms1g</arg>
             <arg>-J-Xmn600m</arg>
             <arg>-J-XX:ReservedCodeCacheSize=128m</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-            <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-          </annotationProcessorPaths>
         </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append"><arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:ERROR</arg></compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compilerArgs combine.children="append"><arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:OFF</arg></compilerArgs>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -337,7 +306,7 @@
                   <compileSourceRoots><root>${project.build.directory}/generated-sources/protobuf</root></compileSourceRoots>
                   <failOnWarning>false</failOnWarning>
                   <showWarnings>false</showWarnings>
-                  <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg></compilerArgs>
+                  <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg><arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg></compilerArgs>
                   <annotationProcessorPaths combine.self="override"/>
                   <proc>none</proc>
                 </configuration>
@@ -354,10 +323,7 @@
       </build>
     </profile>
     <profile>
-      <!--
-        For a user's build and the inner loop: no Error Prone, no lint, and javac within Maven when that runs on a JDK 25.
-        It builds in target/quick, so that "mvn verify" never takes unchecked classes for up to date.
-      -->
+      <!-- For ./massif: no warnings and no enforcer. It builds in target/quick, so that "mvn verify" never takes its classes for checked ones. -->
       <id>quick</id>
       <properties>
         <massif.target>target/quick</massif.target>
@@ -369,19 +335,59 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>false</fork>
               <failOnWarning>false</failOnWarning>
               <showWarnings>false</showWarnings>
-              <annotationProcessorPaths combine.self="override"/>
+              <compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- "mvn -Plint test-compile" runs Error Prone on all sources, and NullAway on the main sources. -->
+      <id>lint</id>
+      <properties>
+        <massif.target>target/lint</massif.target>
+        <errorprone.options>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/lint/generated-.* -Xep:ArrayRecordComponent:OFF -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</errorprone.options>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>true</fork>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
             </configuration>
             <executions>
               <execution>
                 <id>default-compile</id>
-                <configuration><compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs></configuration>
+                <configuration>
+                  <compilerArgs combine.children="append"><arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:ERROR</arg></compilerArgs>
+                </configuration>
               </execution>
               <execution>
                 <id>default-testCompile</id>
-                <configuration><compilerArgs combine.self="override"><arg>-Xlint:none</arg></compilerArgs></configuration>
+                <configuration>
+                  <compilerArgs combine.children="append"><arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:OFF</arg></compilerArgs>
+                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -451,6 +457,81 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Runs only the tests with the tag "slow". Their reports have a folder of their own, because a class may have tests of both kinds. -->
+      <id>slow</id>
+      <properties>
+        <massif.test.excluded>long</massif.test.excluded>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration>
+                  <groups>slow</groups>
+                  <reportsDirectory>${project.build.directory}/slow/surefire-reports</reportsDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- For a second run right after "mvn verify": it uses the classes that are there. -->
+      <id>compiled</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skipMain>true</skipMain><skip>true</skip></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- All modules append to one file, so a test counts for every module whose code it runs. -->
+      <id>coverage</id>
+      <properties>
+        <massif.test.excluded>long,redefines-classes</massif.test.excluded>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <configuration>
+              <destFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</destFile>
+              <dataFile>${maven.multiModuleProjectDirectory}/target/jacoco.exec</dataFile>
+              <excludes><exclude>**/proto/**</exclude><exclude>**/v1/**</exclude><exclude>**/*generated/**</exclude></excludes>
+            </configuration>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration><includes><include>io.massifdb.*</include></includes></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- A slow test runs when -Dtest names it. -->
+      <id>named-test</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <massif.test.excluded>long</massif.test.excluded>
+      </properties>
     </profile>
     <profile>
       <!-- Long tests have the machine to themselves, and the JIT and collector of a node. -->

@@ -7,10 +7,9 @@
   <description>The released class path, the demo, and the tests over processes and over the repository.</description>
   <properties>
     <tidy.fix>false</tidy.fix>
-    <!-- One place for the checked and the quick build. -->
+    <!-- The launcher's class path and start-up cache, which the profiles "quick" and "processes" make. -->
     <massif.home>${project.basedir}/target/massif</massif.home>
-    <!-- "./massif package" leaves that folder alone. -->
-    <massif.assemble.skip>false</massif.assemble.skip>
+    <massif.assemble.skip>true</massif.assemble.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <dependencies>
@@ -50,7 +49,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>${massif.test.forks}</forkCount>
           <argLine>${massif.test.jit} @{argLine} --enable-native-access=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED -XX:+UnlockExperimentalVMOptions -XX:hashCode=3 -Xss8m --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <tidy.fix>${tidy.fix}</tidy.fix>
@@ -121,6 +119,10 @@
   </build>
   <profiles>
     <profile>
+      <id>quick</id>
+      <properties><massif.assemble.skip>false</massif.assemble.skip></properties>
+    </profile>
+    <profile>
       <!-- The archive; the parent's profile of this name makes the Maven repository. -->
       <id>release</id>
       <activation><property><name>massif.processes</name></property></activation>
@@ -155,6 +157,7 @@
       <!-- The tests named *IT start the launcher, so they run when the package is there. -->
       <id>processes</id>
       <activation><property><name>massif.processes</name></property></activation>
+      <properties><massif.assemble.skip>false</massif.assemble.skip></properties>
       <build>
         <plugins>
           <plugin>

@@ -22,7 +22,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <forkCount>${massif.test.forks}</forkCount>
           <additionalClasspathElements>
             <additionalClasspathElement>${project.basedir}/../raft/${massif.target}/test-classes</additionalClasspathElement>
             <additionalClasspathElement>${project.basedir}/../range-store/${massif.target}/test-classes</additionalClasspathElement>

@@ -54,7 +54,7 @@
               <includes><include>**/generated/*.java</include></includes>
               <failOnWarning>false</failOnWarning>
               <showWarnings>false</showWarnings>
-              <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg><arg>-implicit:none</arg></compilerArgs>
+              <compilerArgs combine.self="override"><arg>-Xlint:none</arg><arg>-nowarn</arg><arg>-implicit:none</arg><arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg></compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
               <proc>none</proc>
             </configuration>

@@ -22,6 +22,11 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><forkCount>${massif.test.forks}</forkCount></configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration><skipIfEmpty>true</skipIfEmpty></configuration>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A program written for the driver of the last release still links and compiles, says japicmp. That
  * driver is compiled from the Git history, so the check needs no stored jar and no network.
  */
+@Tag("slow")
 class DriverApiTest {
   /** The commit of the last release; a release moves it. */
   private static final String RELEASE =

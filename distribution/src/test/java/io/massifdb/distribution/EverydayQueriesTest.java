@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The everyday queries at two sizes of the data: they give PostgreSQL's answers, read at most ten
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 /// `-Dmassif.record=true` writes it again. After a change of the suite,
 /// `-Dmassif.record.postgresql=true` records `postgresql.txt` from a PostgreSQL 15 that the test
 /// starts.
+@Tag("slow")
 class EverydayQueriesTest {
   private static final int SMALL = 3;
 

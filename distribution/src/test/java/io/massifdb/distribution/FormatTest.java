@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every Java file is as google-java-format writes it. With {@code -Dtidy.fix=true} the test writes
  * the files instead of complaining.
  */
+@Tag("slow")
 class FormatTest {
   private static final boolean FIX = Boolean.getBoolean("tidy.fix");
 

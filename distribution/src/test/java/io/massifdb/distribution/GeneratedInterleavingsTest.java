@@ -20,12 +20,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Interleavings of a fixed seed, on three embedded nodes and on PostgreSQL.
 ///
 /// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.interleavings=K` runs others.
+@Tag("slow")
 class GeneratedInterleavingsTest {
   private static final int NODES = 3;
 

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// those of the benchmark.
 ///
 /// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.queries=K` generates others.
+@Tag("slow")
 class GeneratedOrmQueriesTest {
   private static final int READS_TOO_MUCH = 3;
 

@@ -18,12 +18,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Schemas of a fixed seed that cross features, on an embedded node and on PostgreSQL.
 ///
 /// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.schemas=K` runs others.
+@Tag("slow")
 class GeneratedSchemasTest {
   private static ThrowawayPostgres postgres;
   private static EmbeddedCluster cluster;

@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dmassif.fuzz.seed=N -Dmassif.fuzz.queries=K} runs others; {@code ./massif fuzz} runs
  * them on servers that are there already.
  */
+@Tag("slow")
 class GeneratedStatementsTest {
   @Test
   void areAnsweredAsByPostgresql() {

@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three nodes in processes of their own, a pool of connections over all of them, transfers; then
  * kill -9 of the node through which the cluster was initialised.
  */
+@Tag("slow")
 class KilledNodeTest {
   private static final int CLIENTS = 4;
   private static final int ACCOUNTS = 100;

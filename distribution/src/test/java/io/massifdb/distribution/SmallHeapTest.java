@@ -8,10 +8,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A statement that leaves many small things in its session fails before the heap is full. */
+@Tag("slow")
 class SmallHeapTest {
   @Test
   void theStatementsFailAndTheNodeLives(@TempDir Path directory) throws Exception {

@@ -11,12 +11,14 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node does not stay up without a thread that it needs. */
 @Timeout(180)
+@Tag("slow")
 class VitalThreadTest {
   @Test
   void onlyAVitalThreadFailsTheNode() throws Exception {

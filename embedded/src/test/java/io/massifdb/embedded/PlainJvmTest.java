@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application with this module's dependencies, in a JVM that knows nothing of MassifDB. */
+@Tag("slow")
 class PlainJvmTest {
   private static final Path JAVA = Path.of(System.getProperty("java.home"));
 

@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ class UrlOptionsTest {
   }
 
   @Test
+  @Tag("slow")
   void aFolderOfThreeNodesIsInitialisedOnceAndKeepsItsData(@TempDir Path folder) throws Exception {
     Path script = folder.resolve("init.sql");
     String url = "jdbc:massif:embedded:file:" + folder.resolve("db");
@@ -59,6 +61,7 @@ class UrlOptionsTest {
   }
 
   @Test
+  @Tag("slow")
   void theDefaultIsolationHoldsOnAllNodesAndIsKept(@TempDir Path folder) throws SQLException {
     String url = "jdbc:massif:embedded:file:" + folder;
     String show = "SHOW transaction_isolation";

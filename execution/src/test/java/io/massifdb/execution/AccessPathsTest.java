@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.testkit.SeededRandom;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,7 @@ class AccessPathsTest {
   }
 
   @Test
+  @Tag("slow")
   void randomConditionsAndOrders() {
     SeededRandom random = new SeededRandom(1);
     for (int i = 0; i < Integer.getInteger("massif.queries", 300); i++) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Merges on three whole stores, whatever of them crashes in the middle. */
@@ -101,6 +102,7 @@ class MergeCrashTest {
    * only with all.
    */
   @Test
+  @Tag("slow")
   void aCrashAtAnyMoment() {
     int merged = 0;
     for (int seed = 0; seed < 60; seed++) {

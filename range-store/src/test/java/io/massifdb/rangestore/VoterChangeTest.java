@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The voters of ranges of whole stores change, whatever else happens. */
@@ -184,6 +185,7 @@ class VoterChangeTest {
 
   /** Some microseconds after the change began a node, or all, lose power. */
   @Test
+  @Tag("slow")
   void aCrashAtAnyMoment() {
     int moved = 0;
     for (int seed = 0; seed < 40; seed++) {

@@ -15,6 +15,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class FinalizeTest {
           "CREATE EXTENSION hstore");
 
   @Test
+  @Tag("slow")
   void definitionsThatTheLastReleaseWouldMisreadWait(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-5.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);
@@ -64,6 +66,7 @@ class FinalizeTest {
   }
 
   @Test
+  @Tag("slow")
   void grantsThatVersion6CannotStoreWarnUntilItIsLeft(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);
@@ -138,6 +141,7 @@ class FinalizeTest {
   }
 
   @Test
+  @Tag("slow")
   void theConversionOfAPublishedTableWaits(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);

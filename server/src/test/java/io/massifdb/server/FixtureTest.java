@@ -1,7 +1,9 @@
 package io.massifdb.server;
 
+import static java.util.Comparator.comparingInt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.massifdb.cluster.membership.ClusterMessageCodec;
 import io.massifdb.cluster.meta.MetaEntries;
@@ -25,11 +27,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Data directories that releases wrote, killed in the middle of a transaction, open with this
@@ -39,15 +45,47 @@ class FixtureTest {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
   private static final String QUERY = "> ";
 
-  static List<Path> fixtures() throws IOException {
+  /// The archives, oldest format first.
+  private static List<Path> fixtures() throws IOException {
     try (Stream<Path> files = Files.list(FIXTURES)) {
-      return files.sorted().toList();
+      return files
+          .sorted(comparingInt(FixtureTest::version).thenComparing(Path::toString))
+          .toList();
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("fixtures")
-  void opensReadsWholeAndWrites(Path archive, @TempDir Path directory) throws Exception {
+  private static int version(Path archive) {
+    return Integer.parseInt(archive.getFileName().toString().split("[-.]")[1]);
+  }
+
+  @Test
+  void theNewestOpens(@TempDir Path directory) throws Exception {
+    opensReadsWholeAndWrites(fixtures().getLast(), directory);
+  }
+
+  /// A restarted cluster mostly waits for elections and for old leases to expire, so three clusters
+  /// run at a time.
+  @TestFactory
+  @Tag("slow")
+  List<DynamicTest> theOlderOnesOpen(@TempDir Path directory) throws IOException {
+    List<Path> archives = fixtures();
+    List<DynamicTest> results = new ArrayList<>();
+    try (ExecutorService threads = Executors.newFixedThreadPool(3)) {
+      for (Path archive : archives.subList(0, archives.size() - 1)) {
+        String name = archive.getFileName().toString();
+        Path own = Files.createDirectory(directory.resolve(name));
+        Future<?> run =
+            threads.submit(() -> {
+              opensReadsWholeAndWrites(archive, own);
+              return null;
+            });
+        results.add(dynamicTest(name, run::get));
+      }
+    }
+    return results;
+  }
+
+  private static void opensReadsWholeAndWrites(Path archive, Path directory) throws Exception {
     FixtureCluster.unpack(archive, directory);
     List<String> recorded = corrected(Files.readAllLines(directory.resolve("answers")));
     assertThat(recorded).hasSizeGreaterThan(500);
@@ -64,7 +102,7 @@ class FixtureTest {
         checkConstraints(session);
       }
       // Clusters of older versions have no way back, and finalize by themselves.
-      if (!archive.getFileName().toString().matches("version-[123]\\D.*")) {
+      if (version(archive) > 3) {
         assertThat(Main.run("node", "finalize", "--rpc", cluster.node(0).rpcAddress())).isZero();
       }
       awaitActiveVersion(cluster.node(0));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * The shell beside psql, both on PostgreSQL; the only test of the shell that needs it installed.
  */
+@Tag("slow")
 class PsqlComparisonTest {
   private static final String RESET =
       "drop view if exists va; drop table if exists b, a, c; drop sequence if exists sq";

@@ -17,11 +17,13 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What the transaction of pgbench costs three nodes, counted in virtual time.
+@Tag("slow")
 class CommitCostTest {
   /// Over slow links a round of consensus takes this long, and all else less than half of it.
   private static final Duration ROUND = Duration.ofMillis(10);

@@ -6,11 +6,13 @@ import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A border that a load has left among tables moves away when they are written together. */
+@Tag("slow")
 class CrossedBorderTest {
   private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
   private SimulatedClient client;

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Messages between nodes as the cluster grows; a call and its answer count as one. Prints the
  * figures of the page on large clusters. Other sizes: {@code -Dmassif.growth.nodes=3,9,27}.
  */
+@Tag("slow")
 class GrowthTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final int ROWS = 2700;

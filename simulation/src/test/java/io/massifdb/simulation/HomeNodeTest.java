@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The leases of a database gather on one node, and part again when that is not enough. */
+@Tag("slow")
 class HomeNodeTest {
   private static final int RANGES = 9;
   private ScriptedCluster world;

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The test of the test: bugs that were put in are found, and can be seen again. */
+@Tag("slow")
+@Tag("redefines-classes")
 class InjectedBugTest {
   private record Run(int exitCode, List<String> lines) {
     static Run of(String... arguments) {

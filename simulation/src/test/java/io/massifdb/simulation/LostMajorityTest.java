@@ -39,6 +39,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * All nodes lose their power amid writes, splits, merges and moves, and some never come back. The
  * rest is recovered. {@code -Dmassif.recovery.seeds=N} runs more seeds.
  */
+@Tag("slow")
 class LostMajorityTest {
   private static final int ROWS = 60;
 

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -114,6 +115,7 @@ class LostRowLockTest {
 
   @ParameterizedTest
   @CsvSource({"SHARE, 60000, false", "SHARE, 5000, true", "UPDATE, 60000, true"})
+  @Tag("slow")
   void manyLocksOutlastTheirLeaseholder(String mode, int rows, boolean crash) {
     play((holder, other) -> {
       holder.query("INSERT INTO parent SELECT generate_series(2, " + rows + ")");

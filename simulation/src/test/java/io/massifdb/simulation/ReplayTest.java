@@ -8,9 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One seed is one run: processes that know nothing of each other agree on every event. */
+@Tag("slow")
 class ReplayTest {
   @Test
   void freshProcessesGiveTheSameTrace() throws IOException, InterruptedException {

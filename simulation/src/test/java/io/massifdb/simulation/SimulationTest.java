@@ -6,10 +6,12 @@ import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.WorkloadKind;
 import java.time.Duration;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two seeds of each workload under faults; thousands are a matter of {@code massif simulate}. */
+@Tag("slow")
 class SimulationTest {
   private static final Duration FAULTS = Duration.ofSeconds(5);
 

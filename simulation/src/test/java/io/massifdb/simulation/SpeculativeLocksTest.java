@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions that read a row and then write it queue, and all others go on as they would. */
+@Tag("slow")
 class SpeculativeLocksTest {
   private static final int CLIENTS = 8;
   private static final int EACH = 10;

@@ -14,23 +14,66 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** A cluster that lives as long as the tests of a class, and PgJDBC's way to its nodes. */
+/// A cluster for the tests of one class, and PgJDBC connections to its nodes.
 public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
+  private static @Nullable EmbeddedCluster sharedNodes;
+  private static int sharedDatabases;
+
+  static {
+    Runtime.getRuntime().addShutdownHook(new Thread(TestCluster::stopShared));
+  }
+
   private final int nodes;
+  private final boolean shared;
+  private String database = "massif";
   private @Nullable EmbeddedCluster running;
 
+  /// Starts a cluster that only this class uses.
   public TestCluster(int nodes) {
+    this(nodes, false);
+  }
+
+  private TestCluster(int nodes, boolean shared) {
     this.nodes = nodes;
+    this.shared = shared;
+  }
+
+  /// Gives the class a new database on three nodes that other classes use before and after it,
+  /// because three nodes need seconds to start. The class must not change anything outside of that
+  /// database, such as roles or cluster settings.
+  public static TestCluster shared() {
+    return new TestCluster(3, true);
+  }
+
+  /// Stops the shared nodes, for a test that measures the whole process.
+  public static synchronized void stopShared() {
+    if (sharedNodes != null) {
+      sharedNodes.close();
+      sharedNodes = null;
+    }
   }
 
   @Override
-  public void beforeAll(ExtensionContext context) {
-    running = EmbeddedCluster.start(nodes, 0, 0, null);
+  public void beforeAll(ExtensionContext context) throws SQLException {
+    if (!shared) {
+      running = EmbeddedCluster.start(nodes, 0, 0, null);
+      return;
+    }
+    synchronized (TestCluster.class) {
+      if (sharedNodes == null) {
+        sharedNodes = EmbeddedCluster.start(nodes, 0, 0, null);
+      }
+      running = sharedNodes;
+      database = "shared" + ++sharedDatabases;
+    }
+    try (Connection connection = connect(0, "massif", "massif")) {
+      run(connection, "CREATE DATABASE " + database);
+    }
   }
 
   @Override
   public void afterAll(ExtensionContext context) {
-    if (running != null) {
+    if (running != null && !shared) {
       running.close();
     }
   }
@@ -40,7 +83,7 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
   }
 
   public Connection connect(int node) throws SQLException {
-    return connect(node, "massif", "massif");
+    return connect(node, "massif", database);
   }
 
   /** {@code database} with the URL's parameters, if there are any. */

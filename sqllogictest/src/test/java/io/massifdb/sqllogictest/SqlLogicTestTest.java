@@ -15,12 +15,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The whole command, against PostgreSQL. */
+@Tag("slow")
 class SqlLogicTestTest {
   private static Optional<ThrowawayPostgres> postgres = Optional.empty();
   private static String url = "";

@@ -14,6 +14,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +47,7 @@ class InjectedBugTest {
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("sample")
+  @Tag("slow")
   void theSampleIsFound(InjectedBug bug) {
     assertThat(seedsToDetection(ChangedClasses.with(bug), 1, SAMPLE_SEEDS).seeds)
         .isLessThanOrEqualTo(SAMPLE_SEEDS);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -69,6 +70,7 @@ class SimulationTest {
           "write misdirected");
 
   @Test
+  @Tag("slow")
   void promisesHoldUnderFaultsAndAHealedCoreGetsOn() {
     Long only = Long.getLong("massif.raft.seed");
     long first = only == null ? 1 : only;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -245,6 +246,7 @@ class RaftLoopTest {
   /** Never two stores with a valid lease, whatever happens. */
   @ParameterizedTest
   @ValueSource(longs = {21, 22, 23, 24, 25, 26})
+  @Tag("slow")
   void underFaultsNothingAcknowledgedIsLostAndLeasesAreDisjoint(long seed) {
     TestCluster cluster = new TestCluster(seed, 3, SHORT_LOG).startWithRange(1, 2, 3);
     cluster.network.setUsual(

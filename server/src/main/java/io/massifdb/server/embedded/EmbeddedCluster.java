@@ -1,5 +1,6 @@
 package io.massifdb.server.embedded;
 
+import io.massifdb.server.node.Node;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.kvapi.FormatFeature;
@@ -106,6 +107,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                     DirectoryRules.ANYWHERE)));
       }
       nodes.getFirst().initialise("");
+      nodes.forEach(EmbeddedCluster::loadFirstCatalog);
       nodes.forEach(node -> node.ready().join());
       for (NodeProcess node : nodes) {
         ClusterVersion version = Objects.requireNonNull(node.node()).version();
@@ -117,6 +119,18 @@ public final class EmbeddedCluster implements AutoCloseable {
     } catch (RuntimeException e) {
       new EmbeddedCluster(nodes, temporary).close();
       throw e;
+    }
+  }
+
+  /// Without this, a node finds the first catalog only when it renews its lease, seconds later.
+  private static void loadFirstCatalog(NodeProcess process) {
+    Node node = process.node();
+    if (node != null && !node.isInitialised()) {
+      try {
+        node.services().catalog().refresh();
+      } catch (RuntimeException _) {
+        // The next renewal tries again.
+      }
     }
   }
 

@@ -54,6 +54,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,6 +168,7 @@ class StartingTest {
   }
 
   @Test
+  @Tag("slow")
   void initSaysWhomItWaitsFor() throws Exception {
     Socket late = unusedPort();
     String second = "127.0.0.1:" + late.getLocalPort();
@@ -313,6 +315,7 @@ class StartingTest {
 
   @ParameterizedTest
   @MethodSource("connectionMistakes")
+  @Tag("slow")
   void aCommandSaysWhyItCannotConnect(Mistake mistake) {
     String options =
         " --rpc " + mistake.address + (mistake.certs.isEmpty() ? "" : " --certs @" + mistake.certs);
@@ -322,6 +325,7 @@ class StartingTest {
   }
 
   @Test
+  @Tag("slow")
   void aJoiningNodeLogsWhyItCannotJoin() throws InterruptedException {
     List<Mistake> mistakes = new ArrayList<>(connectionMistakes().toList());
     mistakes.add(new Mistake(plain.rpcAddress(), "", "at the address that it advertises"));

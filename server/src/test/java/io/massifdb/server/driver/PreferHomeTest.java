@@ -16,10 +16,12 @@ import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The driver and load balancers learn the home that the allocator has published. */
+@Tag("slow")
 class PreferHomeTest {
   @Test
   void connectionsAndHealthChecksFollowTheHome(@TempDir Path directory) throws Throwable {

@@ -6,9 +6,11 @@ import io.massifdb.server.security.CertificateRoles.Role;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class CertificateRolesTest {
   private record Case(String commonName, String extensions, Role role) {}
 

@@ -12,6 +12,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.postgresql.jdbc.PgConnection;
 
 /** The driver's new session has the role and settings of the lost one, or there is none. */
 @Timeout(120)
+@Tag("slow")
 class ReconnectTest {
   private static final String STATE =
       "SELECT session_user || ' ' || current_user || ' ' || coalesce(nullif(current_setting('my.x',"

@@ -14,12 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Discovered nodes pass the TLS checks of the URL, or are not used. */
 @Timeout(120)
+@Tag("slow")
 public class SecureDiscoveryTest {
   private static final AtomicInteger REFUSED = new AtomicInteger();
 

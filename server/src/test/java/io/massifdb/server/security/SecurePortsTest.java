@@ -25,12 +25,14 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The RPC and HTTP ports of a secure cluster whose two nodes have different certificates. */
 @Timeout(120)
+@Tag("slow")
 class SecurePortsTest {
   private static final SocketFactory PLAIN = SocketFactory.getDefault();
 

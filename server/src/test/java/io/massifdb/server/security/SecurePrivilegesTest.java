@@ -13,12 +13,14 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a role that logged in with its password cannot reach on a cluster with certificates. */
 @Timeout(120)
+@Tag("slow")
 class SecurePrivilegesTest {
   @TempDir static Path directory;
   private static SecureNodes nodes;

@@ -7,6 +7,7 @@ import static org.junit.platform.launcher.EngineFilter.includeEngines;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -15,6 +16,8 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** A bug that seeds hardly ever meet has a test that plays the one situation, and that finds it. */
+@Tag("slow")
+@Tag("redefines-classes")
 class TestedBugTest {
   static Stream<PlantedBug> tested() {
     return Arrays.stream(PlantedBug.values()).filter(bug -> bug.test() != null);

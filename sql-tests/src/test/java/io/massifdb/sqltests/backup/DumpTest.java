@@ -14,11 +14,13 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code pg_dump} and {@code psql} of PostgreSQL take a database out and put it into another. */
+@Tag("slow")
 class DumpTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every kind of object comes back whole in another cluster. */
 @Timeout(60)
+@Tag("slow")
 class RestoreClusterTest {
   @RegisterExtension static final TestCluster SOURCE = new TestCluster(3);
   @RegisterExtension static final TestCluster TARGET = new TestCluster(1);

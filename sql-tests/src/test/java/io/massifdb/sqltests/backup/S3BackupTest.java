@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** BACKUP and RESTORE against a real S3 server; skipped without one. */
 @Timeout(90)
+@Tag("slow")
 class S3BackupTest {
   private static SeaweedServer server;
   private static EmbeddedCluster cluster;

@@ -312,6 +312,7 @@ class ChangeStreamTest {
   }
 
   @Test
+  @Tag("slow")
   void aSlotThatNobodyReadsIsLostButAnIdleReaderKeepsItsSlot() throws Exception {
     createSlot();
     run(admin, "SELECT pg_create_logical_replication_slot('unread', 'pgoutput')");

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs one script here and on PostgreSQL 15, and compares the answers and the plugin's messages.
  */
 @Timeout(60)
+@Tag("slow")
 class PgOutputComparisonTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A real PostgreSQL 15 subscriber ends with the publisher's rows. */
 @Timeout(120)
+@Tag("slow")
 class SubscriberCasesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

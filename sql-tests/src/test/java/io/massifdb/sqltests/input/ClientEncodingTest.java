@@ -9,6 +9,7 @@ import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.sqltests.input.ByteClient.Answer;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -128,6 +129,7 @@ final class ClientEncodingTest {
   }
 
   @Test
+  @Tag("slow")
   void bytesMeanWhatTheyMeanInPostgresql() throws IOException {
     try (ByteClient theirs = SERVERS.postgres();
         ByteClient ours = SERVERS.massif()) {

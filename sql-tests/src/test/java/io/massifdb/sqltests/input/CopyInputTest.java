@@ -8,6 +8,7 @@ import io.massifdb.sqltests.input.ByteClient.Answer;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -79,6 +80,7 @@ final class CopyInputTest {
   }
 
   @Test
+  @Tag("slow")
   void errorsNameThePlaceAsPostgresqlDoes() throws IOException {
     try (ByteClient theirs = SERVERS.postgres();
         ByteClient ours = SERVERS.massif()) {
@@ -123,6 +125,7 @@ final class CopyInputTest {
   }
 
   @Test
+  @Tag("slow")
   void generatedDataIsReadAsPostgresqlReadsIt() throws IOException {
     Fuzzer fuzzer = new Fuzzer();
     List<String> pieces =

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -90,6 +91,7 @@ class BusyNodeTest {
   @ParameterizedTest
   @ValueSource(strings = {"simple", "extended"})
   @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  @Tag("slow")
   void planningEndsWhenItsSocketCloses(String mode) throws Exception {
     // EXPLAIN executes nothing, and planning this takes very long.
     String keys =

@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,6 +53,7 @@ class LongStatementsTest {
         "SELECT count(*) FROM t WHERE repeat('a', 60 + n) ~ '(.*a){30}b'",
         "SELECT count(*) FROM generate_series(60, 61) i WHERE repeat('a', i) ~ '(.*a){30}b'"
       })
+  @Tag("slow")
   void theTimeoutEnds(String sql) throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
       run(connection, "EXPLAIN " + sql, "SET statement_timeout = 400");

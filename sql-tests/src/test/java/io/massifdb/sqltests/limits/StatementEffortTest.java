@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.sqltests.TestCluster;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
@@ -22,6 +23,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.Test;
  * to sleep, in all of three nodes and the client, which is part of both. Each test also runs the
  * longer path that it guards against, and fails if its bounds would admit that path.
  */
+@Tag("slow")
 class StatementEffortTest {
   private static final int READS = 4_000;
   private static final int WRITES = 300;
@@ -39,6 +42,11 @@ class StatementEffortTest {
   private record Effort(long allocatedBytes, double sleeps, double requests) {}
 
   private static EmbeddedCluster cluster;
+
+  @BeforeAll
+  static void measureAlone() {
+    TestCluster.stopShared();
+  }
 
   @BeforeAll
   static void start() throws SQLException {

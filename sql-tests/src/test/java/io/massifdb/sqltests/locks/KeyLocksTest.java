@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The four modes of row locks conflict as in PostgreSQL, and foreign keys take the weakest. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KeyLocksTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
   private static final List<String> MODES =
       List.of("KEY SHARE", "SHARE", "NO KEY UPDATE", "UPDATE");
 

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -114,6 +115,7 @@ class ReadCommittedTest {
   }
 
   @Test
+  @Tag("slow")
   void cascadesWithoutAnIndexCommitSideBySide() throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Future<Integer> each :

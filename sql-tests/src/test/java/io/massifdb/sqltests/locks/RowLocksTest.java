@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A statement locks the rows that PostgreSQL would lock: no fewer, and no others. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RowLocksTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
   @BeforeAll
   static void fill() throws SQLException {

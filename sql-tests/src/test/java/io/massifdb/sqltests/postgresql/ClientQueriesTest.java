@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What psql, pgjdbc, Hibernate, Flyway, pg_dump and others send is answered as by PostgreSQL 15
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 ///
 /// `-Dmassif.record=true` records the answers from a PostgreSQL that the test starts.
 /// `-Dmassif.corpus.accept=true` writes today's differences; read them before you commit.
+@Tag("slow")
 final class ClientQueriesTest {
   private static final Path ANSWERS =
       Path.of("src/test/resources/client-queries/postgresql.answers");

@@ -20,7 +20,7 @@ class AggregatesBesideDataTest {
           "SELECT g, sum(n) FILTER (WHERE s > 'x4') FROM parts WHERE id % 3 = 0 GROUP BY g",
           "SELECT DISTINCT g FROM parts WHERE id BETWEEN 300 AND 700");
 
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
   private static void check(Connection connection) throws SQLException {
     for (String query : QUERIES) {

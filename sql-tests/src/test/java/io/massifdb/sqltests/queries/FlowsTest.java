@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +167,7 @@ class FlowsTest {
   }
 
   @Test
+  @Tag("slow")
   void moreRangesThanAreMergedAtOnce() throws SQLException {
     try (Connection one = forcing(0)) {
       run(

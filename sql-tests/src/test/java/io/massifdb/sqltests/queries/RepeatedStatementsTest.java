@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.sqltests.TestCluster;
 import java.lang.management.ManagementFactory;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /// What the runs of one plan share saves work, and carries nothing from one run to another.
@@ -24,6 +26,11 @@ class RepeatedStatementsTest {
 
   private interface Run {
     void run(int number) throws SQLException;
+  }
+
+  @BeforeAll
+  static void measureAlone() {
+    TestCluster.stopShared();
   }
 
   @Test

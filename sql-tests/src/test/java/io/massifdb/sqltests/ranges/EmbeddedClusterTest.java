@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -124,6 +125,7 @@ class EmbeddedClusterTest {
   }
 
   @Test
+  @Tag("slow")
   void bordersByHandGoWhenTheyAreReleased() throws Exception {
     try (Connection one = CLUSTER.connect(0)) {
       run(one, "CREATE TABLE cut (a int PRIMARY KEY, n int NOT NULL)");

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -89,6 +90,7 @@ class DefaultSettingsTest {
   }
 
   @Test
+  @Tag("slow")
   void aDatabaseInUseGoesByForceOnly() throws SQLException {
     try (Connection administrator = CLUSTER.connect(0)) {
       run(administrator, "CREATE DATABASE used");

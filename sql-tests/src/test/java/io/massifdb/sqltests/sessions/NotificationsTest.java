@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
@@ -21,7 +22,7 @@ import org.postgresql.PGNotification;
 /** LISTEN and NOTIFY between sessions of different nodes. */
 class NotificationsTest {
   private static final int PATIENCE_MILLIS = 20_000;
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
   /** Runs a block as clients do: again when it could not be serialized or met a deadlock. */
   private static void commit(Connection connection, String... statements) throws SQLException {
@@ -148,6 +149,7 @@ class NotificationsTest {
   }
 
   @Test
+  @Tag("slow")
   void aListenerThatStaysInATransactionIsToldWhatItMissed() throws SQLException {
     try (Connection sender = CLUSTER.connect(0);
         Connection listener = CLUSTER.connect(0);

@@ -16,11 +16,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Programs that read the whole schema cause work linear in its size, measured in allocated bytes
 /// as in [SystemTableWorkTest].
+@Tag("slow")
 class SchemaReadersWorkTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -31,6 +33,11 @@ class SchemaReadersWorkTest {
   private interface Reader {
     /// Returns the number of tables that it has seen.
     long read(String database, Connection connection) throws Exception;
+  }
+
+  @BeforeAll
+  static void measureAlone() {
+    TestCluster.stopShared();
   }
 
   @BeforeAll

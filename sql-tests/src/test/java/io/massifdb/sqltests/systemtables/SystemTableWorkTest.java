@@ -85,6 +85,11 @@ class SystemTableWorkTest {
   }
 
   @BeforeAll
+  static void measureAlone() {
+    TestCluster.stopShared();
+  }
+
+  @BeforeAll
   static void measure() throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
       createTables(connection, 0, FEW);

@@ -14,6 +14,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -107,6 +108,7 @@ class AsOfSystemTimeTest {
   }
 
   @Test
+  @Tag("slow")
   void followersServeThePast() throws Exception {
     try (Connection one = CLUSTER.connect(0)) {
       run(one, "CREATE TABLE followed (id int PRIMARY KEY, v int)");

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * increment is lost, and more clients do not make it slower.
  */
 class ContendedCounterTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
   @BeforeAll
   static void fill() throws SQLException {

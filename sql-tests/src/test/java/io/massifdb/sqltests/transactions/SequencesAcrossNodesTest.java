@@ -24,7 +24,7 @@ import org.postgresql.PGConnection;
 
 /** Sessions of different nodes see one sequence, as sessions of one PostgreSQL server do. */
 class SequencesAcrossNodesTest {
-  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
+  @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
   private Connection one;
   private Connection two;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,7 @@ class GoodHistoriesTest {
   /** The figure that the workloads count on; a laptop needs about two seconds. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void aHundredThousandTransactionsTakeSeconds(boolean lists) {
     List<RecordedTransaction> history = GeneratedHistory.of(1, 100_000, 32, lists);
     long begin = System.nanoTime();
