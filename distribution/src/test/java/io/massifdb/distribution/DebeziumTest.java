@@ -181,11 +181,11 @@ class DebeziumTest {
   }
 
   private static Socket firstReachable(StreamedBank bank) throws IOException {
-    for (int node = 0; ; node++) {
+    for (int node = 1; ; node++) {
       try {
         return new Socket(InetAddress.getLoopbackAddress(), bank.sqlPort(node));
       } catch (IOException e) {
-        if (node == StreamedBank.NODES - 1) {
+        if (node == StreamedBank.NODES) {
           throw e;
         }
       }

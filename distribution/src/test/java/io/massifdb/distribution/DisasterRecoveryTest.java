@@ -2,7 +2,7 @@ package io.massifdb.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.massifdb.distribution.processes.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -28,8 +28,8 @@ class DisasterRecoveryTest {
 
   @TempDir private Path directory;
 
-  private RealNodes start(String name, int count) throws IOException, InterruptedException {
-    return RealNodes.start(Files.createDirectory(directory.resolve(name)), count);
+  private Cluster start(String name, int count) throws Exception {
+    return Cluster.founded(Files.createDirectory(directory.resolve(name)), count);
   }
 
   private String uri() {
@@ -42,8 +42,8 @@ class DisasterRecoveryTest {
     long asked;
     long answered;
     NotedTransfers transfers;
-    try (RealNodes nodes = start("lost", 3);
-        Connection admin = connect(nodes, 0)) {
+    try (Cluster nodes = start("lost", 3);
+        Connection admin = connect(nodes, 1)) {
       NotedTransfers.create(admin);
       try (NotedTransfers load = new NotedTransfers(nodes.url(), 4)) {
         transfers = load;
@@ -65,8 +65,8 @@ class DisasterRecoveryTest {
       }
     }
     // The nodes were killed. The new ones have other directories and addresses.
-    try (RealNodes nodes = start("new", 4);
-        Connection admin = connect(nodes, 3)) {
+    try (Cluster nodes = start("new", 4);
+        Connection admin = connect(nodes, 4)) {
       run(admin, "RESTORE FROM LATEST IN " + uri() + " AS OF SYSTEM TIME '" + moment + "'");
       transfers.checkRestored(admin, asked, answered);
       assertThat(value(admin, "CHECK TABLE account, transfer")).isNull();
@@ -80,8 +80,8 @@ class DisasterRecoveryTest {
 
   @Test
   void aLargeRestoreGivesWayAndSurvivesItsNode() throws Exception {
-    try (RealNodes nodes = start("nodes", 3);
-        Connection admin = connect(nodes, 1)) {
+    try (Cluster nodes = start("nodes", 3);
+        Connection admin = connect(nodes, 2)) {
       String summary = backUpLargeTable(admin);
       NotedTransfers.create(admin);
       try (NotedTransfers load = new NotedTransfers(nodes.url(), 2)) {
@@ -108,13 +108,13 @@ class DisasterRecoveryTest {
 
       run(admin, "DROP TABLE large");
       String job;
-      try (Connection doomed = connect(nodes, 0)) {
+      try (Connection doomed = connect(nodes, 1)) {
         job = value(doomed, "RESTORE TABLE large FROM LATEST IN " + uri() + " WITH detached");
       }
       while (Long.parseLong(job(admin, job, "rows")) == 0) {
         Thread.sleep(20);
       }
-      nodes.kill(0);
+      nodes.kill(1);
       long killed = System.nanoTime();
       long atKill = Long.parseLong(job(admin, job, "rows"));
       assertThat(atKill).as("rows when the job's node was killed").isLessThan(ROWS);
@@ -124,7 +124,7 @@ class DisasterRecoveryTest {
       }
       System.out.printf(
           "killed at %d rows; done %.1f s later%n", atKill, (System.nanoTime() - killed) / 1e9);
-      assertThat(job(admin, job, "status")).as(nodes::logs).isEqualTo("succeeded");
+      assertThat(job(admin, job, "status")).as("%s", nodes.logs()).isEqualTo("succeeded");
       assertThat(job(admin, job, "rows")).isEqualTo(Integer.toString(ROWS));
       assertThat(value(admin, SUMMARY)).isEqualTo(summary);
       assertThat(value(admin, "CHECK TABLE large")).isNull();
@@ -151,8 +151,8 @@ class DisasterRecoveryTest {
     return summary;
   }
 
-  private static Connection connect(RealNodes nodes, int node) throws SQLException {
-    String address = nodes.url().split("/", -1)[2].split(",", -1)[node];
+  private static Connection connect(Cluster nodes, int node) throws SQLException {
+    String address = "127.0.0.1:" + nodes.sqlPort(node);
     return DriverManager.getConnection("jdbc:postgresql://" + address + "/massif", "massif", "");
   }
 

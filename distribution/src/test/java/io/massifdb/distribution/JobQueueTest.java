@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.massifdb.distribution.processes.Cluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.CallableStatement;
@@ -73,7 +74,7 @@ class JobQueueTest {
   @Test
   @Timeout(600)
   void everyJobRunsExactlyOnce() throws Exception {
-    try (RealNodes nodes = RealNodes.start(directory, 3);
+    try (Cluster nodes = Cluster.founded(directory, 3);
         HikariDataSource pool = pool(nodes.url())) {
       try (Connection connection = pool.getConnection();
           Statement statement = connection.createStatement()) {
@@ -91,18 +92,18 @@ class JobQueueTest {
     }
   }
 
-  private void workThroughKills(RealNodes nodes, HikariDataSource pool) throws Exception {
+  private void workThroughKills(Cluster nodes, HikariDataSource pool) throws Exception {
     try (ExecutorService executor = Executors.newCachedThreadPool()) {
       clients.add(executor.submit(() -> repeat(pool, this::submit)));
       for (int i = 0; i < WORKERS; i++) {
         clients.add(executor.submit(() -> repeat(pool, this::runOne)));
       }
       try {
-        for (int node = 0; node < 3; node++) {
+        for (int node = 1; node <= 3; node++) {
           awaitMoreJobs();
           nodes.kill(node);
           awaitMoreJobs();
-          nodes.relaunch(node, null);
+          nodes.launch(node);
           nodes.awaitHealthy(node);
         }
       } finally {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.massifdb.distribution.processes.Cluster;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -54,7 +55,7 @@ class KilledNodeTest {
   @Test
   @Timeout(180)
   void noAcknowledgedTransferIsLostAndThePoolRecovers() throws Exception {
-    try (RealNodes nodes = RealNodes.start(directory, 3);
+    try (Cluster nodes = Cluster.founded(directory, 3);
         HikariDataSource pool = pool(nodes.url())) {
       load(pool);
       try (ExecutorService executor = Executors.newFixedThreadPool(CLIENTS)) {
@@ -64,7 +65,7 @@ class KilledNodeTest {
         }
         try {
           awaitAcknowledged(TRANSFERS_BEFORE);
-          nodes.kill(0);
+          nodes.kill(1);
           long killed = System.nanoTime();
           int before = acknowledged.size();
           awaitAcknowledged(before + CLIENTS + 1);

@@ -33,7 +33,7 @@ class LargeStreamTest {
       long transfers = bank.commits();
       String url =
           "jdbc:postgresql://127.0.0.1:%d/massif?replication=database&preferQueryMode=simple&assumeMinServerVersion=15"
-              .formatted(bank.sqlPort(1));
+              .formatted(bank.sqlPort(2));
       try (Connection session = DriverManager.getConnection(url, "massif", "")) {
         PGReplicationStream stream =
             session

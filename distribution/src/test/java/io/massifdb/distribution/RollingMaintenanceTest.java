@@ -2,6 +2,7 @@ package io.massifdb.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.processes.Cluster;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,54 +32,54 @@ class RollingMaintenanceTest {
 
   @Test
   void rollingRestart() throws Exception {
-    try (RealNodes nodes = RealNodes.start(directory, 3);
+    try (Cluster nodes = Cluster.founded(directory, 3);
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
-      roll(nodes, bank, null, 0, 1, 2);
-      assertThat(nodes.admin(1, "drain", "1")).startsWith("0 node 1 is drained");
-      assertThat(nodes.admin(1, "list")).contains("1 draining");
+      roll(nodes, bank, null, 1, 2, 3);
+      assertThat(nodes.admin(2, "drain", "1").succeeded()).startsWith("node 1 is drained");
+      assertThat(nodes.admin(2, "list").out()).contains("1 draining");
       report("drain", bank);
-      nodes.terminate(0);
+      nodes.terminate(1);
       report("stop after the drain", bank);
       bank.execute(
           "CREATE TABLE missed AS SELECT g FROM generate_series(1, %d) g"
               .formatted(Integer.getInteger("massif.rows", 50_000)));
       report("load while node 1 is down", bank);
-      nodes.relaunch(0, null);
-      report("node 1 was catching up at " + nodes.awaitHealthy(0) + " looks", bank);
-      assertThat(nodes.admin(1, "list")).doesNotContain("draining");
-      nodes.terminate(1);
+      nodes.launch(1);
+      report("node 1 was catching up at " + nodes.awaitHealthy(1) + " looks", bank);
+      assertThat(nodes.admin(2, "list").out()).doesNotContain("draining");
+      nodes.terminate(2);
       report("node 2 stopped, so all needs node 1", bank);
       bank.check();
       assertThat(errors).isEmpty();
 
-      stopAtOnce(nodes, 0, 2);
+      stopAtOnce(nodes, 1, 3);
     }
   }
 
   @Test
   @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
   void upgradeBackForwardAndFinalize() throws Exception {
-    Path previous = Path.of(System.getProperty("massif.previous"));
-    try (RealNodes nodes = RealNodes.startWith(previous, directory, 3);
+    String previous = System.getProperty("massif.previous");
+    try (Cluster nodes = Cluster.foundedBy(previous, directory, 3);
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
-      roll(nodes, bank, null, 0, 1);
-      assertThat(nodes.admin(0, "finalize")).startsWith("1 ").contains("node 3 speaks 2-6");
-      roll(nodes, bank, null, 2);
+      roll(nodes, bank, null, 1, 2);
+      assertThat(nodes.admin(1, "finalize").failed(1)).contains("node 3 speaks 2-6");
+      roll(nodes, bank, null, 3);
       changeSchema(bank, "by_new");
-      assertThat(nodes.admin(0, "status")).contains("is not finalized");
-      assertThat(nodes.logOf(2)).contains("is not finalized");
+      assertThat(nodes.admin(1, "status").out()).contains("is not finalized");
+      assertThat(nodes.log(3)).contains("is not finalized");
       report("schema changes", bank);
 
-      roll(nodes, bank, previous, 0, 1, 2);
+      roll(nodes, bank, previous, 1, 2, 3);
       bank.execute("INSERT INTO by_new (note) VALUES ('old'); CHECK TABLE by_new, accounts");
       changeSchema(bank, "by_old");
       report("schema changes", bank);
 
-      roll(nodes, bank, null, 0, 1, 2);
+      roll(nodes, bank, null, 1, 2, 3);
 
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 12 is active");
+      assertThat(nodes.admin(1, "finalize").succeeded()).startsWith("format version 12 is active");
       report("finalize", bank);
       bank.check();
       assertThat(errors).isEmpty();
@@ -88,41 +89,43 @@ class RollingMaintenanceTest {
   @Test
   @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
   void finalizingShutsTheLastReleaseOut() throws Exception {
-    Path previous = Path.of(System.getProperty("massif.previous"));
-    try (RealNodes nodes = RealNodes.startWith(previous, directory, 3)) {
-      nodes.terminate(0, 1, 2);
-      for (int node = 0; node < 3; node++) {
-        nodes.relaunch(node, null);
+    String previous = System.getProperty("massif.previous");
+    try (Cluster nodes = Cluster.foundedBy(previous, directory, 3)) {
+      nodes.terminate(1, 2, 3);
+      nodes.useLauncher(null);
+      for (int node = 1; node <= 3; node++) {
+        nodes.launch(node);
       }
-      for (int node = 0; node < 3; node++) {
+      for (int node = 1; node <= 3; node++) {
         nodes.awaitHealthy(node);
       }
       finalizeWithoutThirdNode(nodes, previous);
     }
   }
 
-  private void finalizeWithoutThirdNode(RealNodes nodes, Path previous) throws Exception {
+  private void finalizeWithoutThirdNode(Cluster nodes, String previous) throws Exception {
     try (PooledBank bank = new PooledBank(nodes.url())) {
-      nodes.terminate(2);
-      assertThat(nodes.admin(0, "finalize")).startsWith("0 format version 12 is active");
+      nodes.terminate(3);
+      assertThat(nodes.admin(1, "finalize").succeeded()).startsWith("format version 12 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
-      nodes.relaunch(2, previous);
-      while (!nodes.logOf(2).contains("the cluster's active version is 10: upgrade it")) {
+      nodes.useLauncher(previous);
+      nodes.launch(3);
+      while (!nodes.log(3).contains("the cluster's active version is 12: upgrade it")) {
         Thread.sleep(100);
       }
       report("finalize", bank);
       bank.check();
 
-      stopAtOnce(nodes, 0, 1, 2);
-      assertThat(nodes.relaunch(1, previous).waitFor()).isEqualTo(1);
-      assertThat(nodes.logOf(1))
+      stopAtOnce(nodes, 1, 2, 3);
+      nodes.launch(2);
+      assertThat(nodes.awaitEnd(2).failed(1))
           .contains("has format version 12, and this build reads versions up to 6");
       assertThat(errors).isEmpty();
     }
   }
 
-  private static void stopAtOnce(RealNodes nodes, int... running) throws InterruptedException {
+  private static void stopAtOnce(Cluster nodes, int... running) throws Exception {
     long began = System.nanoTime();
     nodes.terminate(running);
     Duration stop = Duration.ofNanos(System.nanoTime() - began);
@@ -140,19 +143,18 @@ class RollingMaintenanceTest {
   }
 
   /** Reports the stop and the start of each node apart: a new JVM is slow at first. */
-  private void roll(RealNodes nodes, PooledBank bank, @Nullable Path build, int... order)
+  private void roll(Cluster nodes, PooledBank bank, @Nullable String build, int... order)
       throws Exception {
     for (int node : order) {
 
       long began = System.nanoTime();
       nodes.terminate(node);
       long millis = (System.nanoTime() - began) / 1_000_000;
-      report("node %d stopped in %d ms".formatted(node + 1, millis), bank);
-      nodes.relaunch(node, build);
+      report("node %d stopped in %d ms".formatted(node, millis), bank);
+      nodes.useLauncher(build);
+      nodes.launch(node);
       nodes.awaitHealthy(node);
-      report(
-          "node %d started with %s".formatted(node + 1, build == null ? "this build" : build),
-          bank);
+      report("node %d started with %s".formatted(node, build == null ? "this build" : build), bank);
     }
   }
 

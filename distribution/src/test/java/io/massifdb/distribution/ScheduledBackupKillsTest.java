@@ -2,6 +2,7 @@ package io.massifdb.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.distribution.processes.Cluster;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class ScheduledBackupKillsTest {
   private static final String JOBS = " FROM massif_internal.massif_jobs WHERE kind = 'BACKUP'";
 
   @TempDir Path directory;
-  private RealNodes nodes;
+  private Cluster nodes;
 
   @Test
   @Timeout(300)
@@ -36,7 +37,7 @@ class ScheduledBackupKillsTest {
     String place =
         "'%s' WITH encryption_passphrase = '%s'"
             .formatted(directory.resolve("backups"), PASSPHRASE);
-    try (RealNodes started = RealNodes.start(directory, 3)) {
+    try (Cluster started = Cluster.founded(directory, 3)) {
       nodes = started;
       run("SET CLUSTER SETTING backup.schedule_interval = '200ms'");
       run("CREATE TABLE t (id int PRIMARY KEY)");
@@ -47,15 +48,14 @@ class ScheduledBackupKillsTest {
               + " WITH SCHEDULE OPTIONS first_run = 'now', retention = '4 seconds'");
       awaitBackup();
       String firstChain = column("SHOW SCHEDULES", "path").getFirst();
-      for (int node = 0; node < 3; node++) {
-        run("INSERT INTO t VALUES (" + node + ")");
+      for (int node = 1; node <= 3; node++) {
+        run("INSERT INTO t VALUES (" + (node - 1) + ")");
         while (column("SHOW SCHEDULES", "running_job").getFirst() == null) {
           Thread.sleep(20);
         }
         nodes.kill(node);
         awaitBackup();
-        nodes.relaunch(node, null);
-        nodes.awaitReady(node);
+        nodes.start(List.of(node));
       }
       run("PAUSE SCHEDULE s");
       while (column("SHOW SCHEDULES", "running_job").getFirst() != null) {
@@ -85,11 +85,11 @@ class ScheduledBackupKillsTest {
 
   private boolean isLogOrBackup(Path file) {
     String name = directory.relativize(file).toString();
-    return Files.isRegularFile(file) && name.matches("node.*|backups/.*|data./audit/.*");
+    return Files.isRegularFile(file) && name.matches("program.*|backups/.*|data./audit/.*");
   }
 
   /** Until the schedule has a backup of a moment after this call began. */
-  private void awaitBackup() throws InterruptedException {
+  private void awaitBackup() throws Exception {
     Instant begun = Instant.now();
     String last = "";
     while (Instant.now().isBefore(begun.plus(Duration.ofSeconds(60)))) {

@@ -1,5 +1,6 @@
 package io.massifdb.distribution;
 
+import io.massifdb.distribution.processes.Cluster;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -12,7 +13,6 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 
 /** Three real nodes with a bank under load, and the faults that a change stream must outlast. */
 final class StreamedBank implements AutoCloseable {
@@ -26,14 +26,14 @@ final class StreamedBank implements AutoCloseable {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  private final RealNodes nodes;
+  private final Cluster nodes;
   private final AtomicLong commits = new AtomicLong();
   private final AtomicLong ids = new AtomicLong();
   private final List<Thread> clients = new ArrayList<>();
   private volatile boolean stopped;
 
   StreamedBank(Path directory) throws Exception {
-    nodes = RealNodes.start(directory, NODES);
+    nodes = Cluster.founded(directory, NODES);
     try {
       run(TABLES);
       run("INSERT INTO accounts SELECT g, 1000 FROM generate_series(1, " + ACCOUNTS + ") g");
@@ -77,8 +77,8 @@ final class StreamedBank implements AutoCloseable {
 
   /** Kills the first nodes in turn, and splits ranges in between. The last one stays down. */
   void injectFaults(int kills, Callable<Long> consumed) throws Exception {
-    for (int node = 0; node < kills; node++) {
-      run("ALTER TABLE accounts SPLIT AT VALUES (" + (1000 * node + 700) + ")");
+    for (int node = 1; node <= kills; node++) {
+      run("ALTER TABLE accounts SPLIT AT VALUES (" + (1000 * node - 300) + ")");
       run("ALTER TABLE ledger SPLIT AT VALUES (" + (ids.get() + 10) + ")");
       long killed = System.nanoTime();
       nodes.kill(node);
@@ -88,9 +88,8 @@ final class StreamedBank implements AutoCloseable {
       System.out.printf(
           "node %d killed: the consumer had later changes after %.1f s%n",
           node, (System.nanoTime() - killed) / 1e9);
-      if (node + 1 < kills) {
-        nodes.relaunch(node, null);
-        nodes.awaitReady(node);
+      if (node < kills) {
+        nodes.start(List.of(node));
       }
     }
   }
@@ -101,8 +100,7 @@ final class StreamedBank implements AutoCloseable {
   }
 
   int sqlPort(int node) {
-    return Integer.parseInt(
-        Pattern.compile(":(\\d+)").matcher(nodes.url()).results().toList().get(node).group(1));
+    return nodes.sqlPort(node);
   }
 
   long commits() {
@@ -141,13 +139,7 @@ final class StreamedBank implements AutoCloseable {
   }
 
   void await(String what, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
-    while (!condition.call()) {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError("waited in vain until " + what + "\n" + nodes.logs());
-      }
-      Thread.sleep(250);
-    }
+    nodes.await(what, PATIENCE, condition);
   }
 
   @Override

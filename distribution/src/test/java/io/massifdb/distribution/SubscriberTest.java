@@ -43,7 +43,7 @@ class SubscriberTest {
         statement.execute(
             "CREATE SUBSCRIPTION bank CONNECTION 'host=127.0.0.1,127.0.0.1,127.0.0.1 port=%s user=massif dbname=massif' PUBLICATION everything WITH (binary = true, streaming = true)"
                 .formatted(
-                    IntStream.range(0, StreamedBank.NODES)
+                    IntStream.rangeClosed(1, StreamedBank.NODES)
                         .mapToObj(node -> Integer.toString(bank.sqlPort(node)))
                         .collect(Collectors.joining(","))));
         bank.await(

@@ -2,6 +2,9 @@ package io.massifdb.distribution.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.server.Main;
+import io.massifdb.server.embedded.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -18,46 +21,100 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes that the launcher starts on loopback, numbered from 1. The first three found the cluster.
- */
-final class Cluster implements AutoCloseable {
+/// Nodes as processes of their own on loopback, numbered from 1, with their data below one
+/// directory.
+public final class Cluster implements AutoCloseable {
   static final List<Integer> FOUNDERS = List.of(1, 2, 3);
   static final String HOST = "127.0.0.1";
 
   private static final int NODES_MAX = 5;
+  private static final Duration START_LIMIT = Duration.ofSeconds(90);
+  private static final List<String> CLASS_PATH_COMMAND =
+      List.of(
+          Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+          "-Xmx384m",
+          "-XX:+UseCompactObjectHeaders",
+          "-XX:TieredStopAtLevel=1",
+          "--enable-native-access=ALL-UNNAMED",
+          "--sun-misc-unsafe-memory-access=allow",
+          "-cp",
+          System.getProperty("java.class.path"),
+          Main.class.getName());
 
   private final Path directory;
   private final Map<String, String> environment;
   private final List<String> options;
-  private final int firstPort = Ports.reserve(3 * NODES_MAX);
+  private final List<String> thisBuild;
+  private final List<Integer> founders;
+  private final List<String> addresses = FreePorts.addresses(3 * NODES_MAX);
   private final Map<Integer, Program> running = new TreeMap<>();
   private final List<Program> started = new ArrayList<>();
-  private String launcher = Program.MASSIF;
+  private List<String> launcher;
 
-  /**
-   * @param environment of all nodes and commands
-   * @param options of {@code massif start}
-   */
-  Cluster(Path directory, Map<String, String> environment, String... options) {
-    this.directory = directory;
-    this.environment = environment;
-    this.options = List.of(options);
+  /// Prepares nodes that the packaged launcher starts. The first three found the cluster.
+  ///
+  /// @param environment of all nodes and commands
+  /// @param options of `massif start`
+  Cluster(Path directory, Map<String, String> environment, String... options) throws IOException {
+    this(directory, environment, List.of(options), List.of(Program.MASSIF), FOUNDERS);
   }
 
-  int sqlPort(int node) {
-    return firstPort + 3 * (node - 1);
+  private Cluster(
+      Path directory,
+      Map<String, String> environment,
+      List<String> options,
+      List<String> thisBuild,
+      List<Integer> founders)
+      throws IOException {
+    this.directory = directory;
+    this.environment = environment;
+    this.options = options;
+    this.thisBuild = thisBuild;
+    this.founders = founders;
+    this.launcher = thisBuild;
+  }
+
+  /// Starts and initialises nodes from the class path of the tests, so they need no package.
+  public static Cluster founded(Path directory, int count) throws Exception {
+    return foundedBy(null, directory, count);
+  }
+
+  /// As [#founded], but the nodes first run the build of another launcher.
+  public static Cluster foundedBy(@Nullable String script, Path directory, int count)
+      throws Exception {
+    List<Integer> nodes = IntStream.rangeClosed(1, count).boxed().toList();
+    Cluster cluster =
+        new Cluster(directory, Map.of(), List.of("--insecure"), CLASS_PATH_COMMAND, nodes);
+    try {
+      cluster.useLauncher(script);
+      cluster.found();
+      return cluster;
+    } catch (Exception | Error e) {
+      cluster.close();
+      throw e;
+    }
+  }
+
+  public int sqlPort(int node) {
+    return port(node, 0);
   }
 
   int rpcPort(int node) {
-    return sqlPort(node) + 1;
+    return port(node, 1);
   }
 
   int httpPort(int node) {
-    return sqlPort(node) + 2;
+    return port(node, 2);
+  }
+
+  private int port(int node, int kind) {
+    return HostAndPort.parse(addresses.get(3 * (node - 1) + kind)).port();
   }
 
   String rpc(int node) {
@@ -66,6 +123,11 @@ final class Cluster implements AutoCloseable {
 
   Path data(int node) {
     return directory.resolve("data" + node);
+  }
+
+  /** The driver's URL with the founders. */
+  public String url() {
+    return url(founders);
   }
 
   /** The driver's URL with these nodes. */
@@ -77,14 +139,14 @@ final class Cluster implements AutoCloseable {
 
   // ---- nodes
 
-  /** Nodes that start from now on run this build. */
-  void useLauncher(String script) {
-    launcher = script;
+  /// Nodes that start from now on use this launcher, or this build if it is null.
+  public void useLauncher(@Nullable String script) {
+    launcher = script == null ? thisBuild : List.of(script);
   }
 
   /** Starts the founders that do not run yet and initialises them. */
   void found(String... initOptions) throws Exception {
-    for (int node : FOUNDERS) {
+    for (int node : founders) {
       if (!running.containsKey(node)) {
         launch(node);
       }
@@ -92,7 +154,7 @@ final class Cluster implements AutoCloseable {
     String[] init = concat(List.of("init", "--rpc", rpc(1)), initOptions);
     // A node that was just started may not listen yet.
     await("init", Duration.ofSeconds(60), () -> massif(init).status() == 0);
-    for (int node : FOUNDERS) {
+    for (int node : founders) {
       awaitReady(node);
     }
   }
@@ -100,13 +162,14 @@ final class Cluster implements AutoCloseable {
   /**
    * @param wrapper a command that runs its further arguments
    */
-  void launch(int node, String... wrapper) throws IOException {
+  public void launch(int node, String... wrapper) throws IOException {
     List<String> command = new ArrayList<>(List.of(wrapper));
-    command.addAll(List.of(launcher, "start", "--data", data(node).toString()));
+    command.addAll(launcher);
+    command.addAll(List.of("start", "--data", data(node).toString()));
     command.addAll(List.of("--sql", HOST + ":" + sqlPort(node), "--rpc", rpc(node)));
     command.addAll(List.of("--http", HOST + ":" + httpPort(node)));
     command.addAll(
-        List.of("--join", FOUNDERS.stream().map(this::rpc).collect(Collectors.joining(","))));
+        List.of("--join", founders.stream().map(this::rpc).collect(Collectors.joining(","))));
     command.addAll(options);
     Program program = new Program(directory, environment, command);
     running.put(node, program);
@@ -114,7 +177,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Starts all, then waits until each is ready. */
-  void start(List<Integer> nodes) throws Exception {
+  public void start(List<Integer> nodes) throws Exception {
     for (int node : nodes) {
       launch(node);
     }
@@ -127,11 +190,46 @@ final class Cluster implements AutoCloseable {
     Program program = running.get(node);
     await(
         "node " + node + " is ready",
-        Duration.ofSeconds(90),
+        START_LIMIT,
         () -> {
           assertThat(program.isAlive()).as("node %s runs: %s", node, program.log()).isTrue();
           return program.log().lines().anyMatch(line -> line.startsWith("ready"));
         });
+  }
+
+  /// Polls `/health` until it answers 200, and returns how often it said "catching up".
+  public int awaitHealthy(int node) throws Exception {
+    AtomicInteger catchingUp = new AtomicInteger();
+    await(
+        "node " + node + " is healthy",
+        START_LIMIT,
+        () -> {
+          assertThat(running.get(node).isAlive()).as("node %s runs: %s", node, log(node)).isTrue();
+          try {
+            String answer = get(node, "/health");
+            if (answer.contains("catching up")) {
+              catchingUp.incrementAndGet();
+            }
+            return answer.matches("(?s)HTTP/\\S+ 200 .*");
+          } catch (IOException _) {
+            return false; // The node does not listen yet.
+          }
+        });
+    return catchingUp.get();
+  }
+
+  /// Sends SIGTERM to all these nodes at once, and waits until they have ended.
+  public void terminate(int... nodes) throws Exception {
+    for (int node : nodes) {
+      running.get(node).terminate();
+    }
+    for (int node : nodes) {
+      awaitEnd(node);
+    }
+  }
+
+  public Program.Result awaitEnd(int node) throws Exception {
+    return running.remove(node).await(START_LIMIT);
   }
 
   /** Gracefully, one after the other. */
@@ -145,12 +243,17 @@ final class Cluster implements AutoCloseable {
   }
 
   /** As a crash. */
-  void kill(int node) {
+  public void kill(int node) {
     running.remove(node).close();
   }
 
+  /// The output of a running node since its last start.
+  public String log(int node) throws IOException {
+    return running.get(node).log();
+  }
+
   /** Of all nodes, those that have ended too. */
-  String logs() throws IOException {
+  public String logs() throws IOException {
     StringBuilder logs = new StringBuilder();
     for (Program program : started) {
       logs.append(program.log());
@@ -159,7 +262,7 @@ final class Cluster implements AutoCloseable {
   }
 
   /** A failure shows the end of each node's log. */
-  void await(String what, Duration patience, Callable<Boolean> condition) throws Exception {
+  public void await(String what, Duration patience, Callable<Boolean> condition) throws Exception {
     long deadline = System.nanoTime() + patience.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() > deadline) {
@@ -178,7 +281,14 @@ final class Cluster implements AutoCloseable {
   // ---- clients
 
   Program.Result massif(String... arguments) throws Exception {
-    return Program.run(directory, environment, concat(List.of(Program.MASSIF), arguments));
+    return Program.run(directory, environment, concat(thisBuild, arguments));
+  }
+
+  /// Runs `massif node` against a node.
+  public Program.Result admin(int node, String... arguments) throws Exception {
+    List<String> command = new ArrayList<>(List.of(arguments));
+    command.addFirst("node");
+    return massif(concat(command, "--rpc", rpc(node)));
   }
 
   /** The command line of psql for a node. */

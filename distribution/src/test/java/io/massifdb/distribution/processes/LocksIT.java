@@ -62,7 +62,7 @@ ALTER TABLE pgbench_history RENAME TO past; CREATE TABLE pgbench_history AS TABL
   private volatile boolean done;
 
   @BeforeEach
-  void prepare() {
+  void prepare() throws Exception {
     cluster = new Cluster(directory, Map.of(), "--insecure");
   }
 

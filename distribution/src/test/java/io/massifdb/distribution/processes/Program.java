@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A process whose output and errors go to files. Closing it kills it. */
-final class Program implements AutoCloseable {
+public final class Program implements AutoCloseable {
   /** The script {@code massif}; {@code -Dmassif.launcher} names that of another distribution. */
   static final String MASSIF =
       Path.of(System.getProperty("massif.launcher", "../massif")).toAbsolutePath().toString();
@@ -30,15 +30,15 @@ final class Program implements AutoCloseable {
   private final Process process;
 
   /** What a program printed, and how it ended. */
-  record Result(int status, String out, String err) {
+  public record Result(int status, String out, String err) {
     /** The output of a program that must have succeeded. */
-    String succeeded() {
+    public String succeeded() {
       assertThat(status).as("exit code of %s", this).isZero();
       return out.strip();
     }
 
     /** All that was printed by a program that must have ended with this code. */
-    String failed(int expected) {
+    public String failed(int expected) {
       assertThat(status).as("exit code of %s", this).isEqualTo(expected);
       return out + err;
     }
