@@ -40,6 +40,13 @@ if [ -z "${MASSIF_WEED:-}" ] && ! command -v weed >/dev/null && command -v micro
   fi
 fi
 
+# The linters have fixed versions, so that a new rule fails no old commit. .ci/lint says when it goes without them.
+linters=$cache/shellcheck-0.11.0-biome-2.4.10
+if [ ! -x "$linters/bin/biome" ] && command -v micromamba >/dev/null; then
+  micromamba create -y -q -p "$linters" --override-channels -c conda-forge shellcheck=0.11.0 biome=2.4.10 >/dev/null 2>&1
+fi
+export PATH=$linters/bin:$PATH
+
 # The tests of upgrades start the last release, which is built from the Git history.
 release=$(<.ci/last-release)
 previous=$cache/$release/massif

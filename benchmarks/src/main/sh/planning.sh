@@ -53,7 +53,7 @@ median() { # KIND COLUMN
   awk -F'\t' -v kind="$1" -v column="$2" '$1 == kind { print $column }' "$work/times" | sort -n | sed -n "$(((rounds + 1) / 2))p"
 }
 
-this= other=
+this='' other=''
 start this
 massif=$1 start other
 # The builds take turns, so that both meet the same moods of the machine. The first rounds train the JIT compiler.

@@ -72,7 +72,7 @@ start_etcd() {
   done
 }
 
-our_leader= etcd_leader= targets=()
+our_leader='' etcd_leader='' targets=()
 start_ours
 targets+=(--massif "$our_leader")
 if command -v etcd >/dev/null; then

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Starts and ends PostgreSQL 15 and MassifDB on loopback for a comparison; sourced by the scripts beside it, which set
 # -euo pipefail. POSTGRES_BIN and MASSIF name other programs, FIRST_PORT where to look for free ports.
 # PostgreSQL does not run as root: then it runs as 'postgres'.

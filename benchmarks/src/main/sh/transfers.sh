@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # 'massif workload bank' for the scripts beside this one, which source it.
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"

@@ -10,7 +10,10 @@ set -euo pipefail
 . "$(dirname "$0")/two-servers.sh"
 cd "${1:?usage: applications.sh FOLDER [NAME...]}"
 shift
-[ $# -gt 0 ] || set -- $(basename -s .sql -- *.sql)
+if [ $# = 0 ]; then
+  set -- *.sql
+  set -- "${@%.sql}"
+fi
 
 # Prints the errors.
 load() { # SERVER DATABASE FILE...

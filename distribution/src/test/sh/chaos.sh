@@ -13,6 +13,7 @@ set -euo pipefail
 # The bridge gets a network of its own: the host's firewall sees bridged packets, and once Docker has run it drops them.
 if [ -z "${CHAOS_OWN_NETWORK:-}" ] && command -v ip >/dev/null && unshare --net true 2>/dev/null; then
   "${MASSIF:-$(dirname "${BASH_SOURCE[0]}")/../../../../massif}" build # Maven reaches nothing from there
+  # shellcheck disable=SC2016  # the inner shell expands $0
   CHAOS_OWN_NETWORK=yes exec unshare --net bash -c 'ip link set lo up && exec bash "$0"' "${BASH_SOURCE[0]}"
 fi
 # shellcheck source=distribution/src/test/sh/cluster.sh

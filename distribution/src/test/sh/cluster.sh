@@ -61,7 +61,7 @@ choose_ports() {
   for i in "${nodes[@]}"; do
     for kind in sql rpc http; do
       while ! is_free "$port"; do port=$((port + 1)); done
-      declare -g "$kind[$i]=127.0.0.1:$port"
+      declare -g "${kind}[$i]=127.0.0.1:$port"
       port=$((port + 1))
     done
   done
@@ -81,6 +81,7 @@ start_node() { # NUMBER
 }
 
 # A node that has just been started may not listen yet.
+# shellcheck disable=SC2120  # the options may be left out
 initialise() { # OPTIONS
   local deadline=$((SECONDS + 60))
   until "$massif" init --rpc "${rpc[1]}" "$@" 2>"$work/init.log"; do

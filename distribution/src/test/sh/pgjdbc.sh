@@ -50,7 +50,8 @@ run_on() { # SERVER
 }
 
 [ -d "$work/classes" ] || compile
-for name in ${*:-postgresql massifdb}; do run_on "$name"; done
+[ $# -gt 0 ] || set -- postgresql massifdb
+for name; do run_on "$name"; done
 
 [ -f "$work/postgresql.outcomes" ] && [ -f "$work/massifdb.outcomes" ] || exit 0
 # A test with a thousand parameter sets would outweigh the others, so methods are counted too.

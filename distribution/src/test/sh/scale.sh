@@ -19,9 +19,16 @@ for name in "$@"; do
   [[ " ${all[*]} endurance " == *" $name "* ]] || { sed -n '2,7s/^# \{0,1\}//p' "$0" >&2; exit 2; }
 done
 [ $# -gt 0 ] || set -- "${all[@]}"
-command -v psql >/dev/null && command -v pgbench >/dev/null || { echo "SKIPPED: scale.sh needs psql and pgbench"; exit 0; }
+if ! { command -v psql && command -v pgbench; } >/dev/null; then
+  echo "SKIPPED: scale.sh needs psql and pgbench"
+  exit 0
+fi
 . "$here/cluster.sh"
-for part in clients data load faults endurance; do . "$here/scale/$part.sh"; done
+. "$here/scale/clients.sh"
+. "$here/scale/data.sh"
+. "$here/scale/load.sh"
+. "$here/scale/faults.sh"
+. "$here/scale/endurance.sh"
 
 new_cluster
 for name in "$@"; do

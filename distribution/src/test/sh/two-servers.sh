@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced: starts PostgreSQL 15 or one node of MassifDB on loopback, and stops both at the script's end.
 # Both trust the superuser massif. WORK keeps the results; PORT is the first of three free ports.
 massif=${MASSIF:-$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)/massif}

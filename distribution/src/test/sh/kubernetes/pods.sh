@@ -39,6 +39,7 @@ spec() { # POD JQ-FILTER
 }
 
 # As the kubelet does for fsGroup: a volume belongs to root and the group. Only a claim outlives its pod.
+# shellcheck disable=SC2016  # the variables are those of jq
 mount_volumes() { # POD
   local group path kind secret mode key
   group=$(spec "$1" .securityContext.fsGroup)

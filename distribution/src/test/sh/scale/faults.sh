@@ -14,7 +14,9 @@ step_gateway() {
   exec 5>"$work/orphaned.in"
   echo "BEGIN; INSERT INTO orphaned SELECT g, 1, repeat('x', $width) FROM generate_series(1, $rows) g; SELECT count(*) FROM orphaned;" >&5
   until grep -qx $((rows + 1)) "$work/orphaned.out"; do
-    [ "$SECONDS" -lt "$deadline" ] && kill -0 "$client" 2>/dev/null || fail "no open transaction: $(cat "$work/orphaned.out")"
+    if [ "$SECONDS" -ge "$deadline" ] || ! kill -0 "$client" 2>/dev/null; then
+      fail "no open transaction: $(cat "$work/orphaned.out")"
+    fi
     sleep 0.1
   done
   kill_node 3

@@ -57,7 +57,8 @@ step_mixed() {
   while bench 1 -n -t 100 -f "$work/hot.sql" -l --log-prefix "$work/latency"; do
     kill -0 "$loader" 2>/dev/null || kill -0 "$builder" 2>/dev/null || break
   done
-  wait "$loader" && wait "$builder" || fail "the load or the index build failed"
+  wait "$loader" || fail "the load failed"
+  wait "$builder" || fail "the index build failed"
   stop_busy
   expect 2 'SELECT n - 200 FROM hot' "$(cat "$work"/latency.* | grep -vc failed)"
   ! grep -q failed "$work"/latency.* || fail "an update failed"

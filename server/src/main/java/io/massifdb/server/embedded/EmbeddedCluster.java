@@ -1,6 +1,5 @@
 package io.massifdb.server.embedded;
 
-import io.massifdb.server.node.Node;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.kvapi.FormatFeature;
@@ -11,6 +10,7 @@ import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.configuration.TelemetrySettings;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.state.audit.AuditSettings;

@@ -48,7 +48,7 @@ export class Chart extends Component {
       cursor: { y: false, drag: { x: false }, sync: { key: 'time' } },
       scales: {
         x: { range: (_, first, last) => (last == null ? [null, null] : timeRange(first, this.props.data.time.at(-1))) },
-        y: { range: (_, low, high) => [0, max ?? Math.max(whole ? 2 : 0, (high || 1) * 1.15)] },
+        y: { range: (_, _low, high) => [0, max ?? Math.max(whole ? 2 : 0, (high || 1) * 1.15)] },
       },
       axes: [
         { ...look, grid: { show: false }, size: 26, space: 80, values: timeLabels },

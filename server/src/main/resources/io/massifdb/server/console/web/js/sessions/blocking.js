@@ -17,7 +17,7 @@ export function blockingTrees({ sessions, waits, time }) {
     const wait = waits.find((candidate) => candidate.pid === pid && candidate.blocking_pid === parent)
       ?? waits.find((candidate) => candidate.pid === pid);
     const waiters = blocked.filter((session) => session.blocked_by.includes(pid) && !drawn.has(session.pid));
-    waiters.forEach((waiter) => drawn.add(waiter.pid));
+    for (const waiter of waiters) drawn.add(waiter.pid);
     return h('li', { key: pid },
       byPid.has(pid) ? entry(byPid.get(pid), wait, time) : h('div.holder.muted', `Session ${pid}, which no node has reported`),
       waiters.length > 0 && h('ul', waiters.map((waiter) => tree(waiter.pid, pid))));
