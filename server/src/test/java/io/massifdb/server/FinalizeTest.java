@@ -95,6 +95,7 @@ class FinalizeTest {
   }
 
   @Test
+  @Tag("slow")
   void anIndexJobOfTheOlderFormatIsFinishedByAnotherNode(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-11.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);
