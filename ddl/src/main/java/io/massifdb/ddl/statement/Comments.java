@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * COMMENT ON tables, views, columns, indexes and constraints; on other objects it is accepted and
  * forgotten.
  */
-final class Comments {
+public final class Comments {
   private Comments() {}
 
-  static SchemaChange comment(Ddl.Comment statement, DdlContext context) {
+  public static SchemaChange comment(Ddl.Comment statement, DdlContext context) {
     SqlIdentifier name = statement.name();
     return switch (statement.objectKind()) {
       case "table", "view", "materialized view" ->

@@ -45,7 +45,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Drops {
   private Drops() {}
 
-  static SchemaChange drop(Ddl.Drop statement, DdlContext context) {
+  public static SchemaChange drop(Ddl.Drop statement, DdlContext context) {
     Set<Long> leaving =
         statement.names().stream()
             .flatMap(name -> context.findRelation(name).stream())

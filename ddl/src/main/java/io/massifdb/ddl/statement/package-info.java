@@ -1,5 +1,4 @@
-/// The statements that concern several kinds of objects, and the dispatch to the packages of those
-/// kinds.
+/// The statements that concern several kinds of objects.
 @NullMarked
 package io.massifdb.ddl.statement;
 

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -57,6 +58,18 @@ public final class Truncation {
     return tables;
   }
 
+  /// Returns the catalog in which the statement's tables are empty.
+  public static SchemaChange truncate(Ddl.Truncate statement, DdlContext context) {
+    CatalogSnapshot after = context.catalog();
+    for (TableDescriptor table : tables(statement, context)) {
+      after = after.with(emptied(after.table(table.id()).orElseThrow()));
+      if (statement.restartIdentity()) {
+        after = restarted(table.id(), after, context.newId());
+      }
+    }
+    return SchemaChange.of(after);
+  }
+
   private static void add(TableDescriptor table, List<TableDescriptor> tables, DdlContext context) {
     tables.addAll(
         Each.filter(PartitionTree.subtree(context.catalog(), table), it -> !tables.contains(it)));
@@ -104,7 +117,7 @@ public final class Truncation {
   }
 
   /** RESTART IDENTITY: the table's sequences begin anew, under new ids too. */
-  public static CatalogSnapshot restarted(
+  private static CatalogSnapshot restarted(
       long tableId, CatalogSnapshot catalog, LongSupplier newId) {
     CatalogSnapshot result = catalog;
     for (SequenceDescriptor sequence : catalog.ownedSequences(tableId)) {

@@ -229,6 +229,10 @@ class SecureLoginTest {
     assertThat(state(() -> run(admin, "CREATE USER spy PASSWORD E'hush'"))).isEqualTo("42710");
     run(admin, "BEGIN; CREATE TABLE kept (a int); SAVEPOINT s; GRANT SELECT ON kept TO spy");
     run(admin, "ROLLBACK TO s; COMMIT");
+    // Statements about jobs are recorded unless they only show something.
+    for (String job : List.of("SHOW BACKUPS IN", "BACKUP INTO", "RESTORE FROM LATEST IN")) {
+      assertThat(state(() -> run(admin, job + " 'nowhere://key:hush@b'"))).isNotEqualTo("42601");
+    }
     assertThat(refusal("line\n\"break", "hush", "massif")).isEqualTo("28P01");
     try (Connection spy = nodes.connect("spy", "hush", "massif")) {
       assertThat(state(() -> run(spy, "SELECT 'hush' FROM kept"))).isEqualTo("42501");
@@ -245,6 +249,8 @@ class SecureLoginTest {
             line -> has(line, "privilege", "GRANT SELECT ON kept TO spy"),
             line -> has(line, "transaction", "rolled_back", "\"statements\":1"),
             line -> has(line, "transaction", "committed", "\"statements\":1"),
+            line -> has(line, "admin", "BACKUP INTO", "failed"),
+            line -> has(line, "admin", "RESTORE FROM", "failed"),
             line -> has(line, "login_failed", "\"user\":\"line\\u000a\\\"break\"", "28P01"),
             line -> has(line, "login", "\"user\":\"spy\"", "\"client\":\"127.0.0.1\""),
             line -> has(line, "denied", "SELECT '***' FROM kept"),

@@ -60,7 +60,6 @@ import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
 import io.massifdb.sqlengine.statement.lifecycle.StatementListeners;
 import io.massifdb.sqlengine.statement.lifecycle.StatementWatch;
 import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
-import io.massifdb.sqlengine.statement.prepared.StatementDescriber;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -135,9 +134,7 @@ final class SessionWiring {
             new Speculations(session, services.plans(), services.clock(), transaction));
     var preparer =
         new StatementPreparer(services.catalog(), databaseId, lifecycle, opener, executor.plans());
-    var describer =
-        new StatementDescriber(
-            writer, opener, executor.plans(), statements, portals, services.backups());
+
     var cursors =
         new CursorCommands(
             services.memory(),
@@ -147,7 +144,6 @@ final class SessionWiring {
             transaction,
             portals,
             preparer,
-            describer,
             executor);
 
     // DDL and the commit.
@@ -204,6 +200,8 @@ final class SessionWiring {
             transaction,
             resources,
             contexts,
+            ddl,
+            preparer,
             new TransactionCommands(
                 writer,
                 transaction,
@@ -226,7 +224,6 @@ final class SessionWiring {
                 statements,
                 resources.state(),
                 preparer,
-                describer,
                 executor,
                 portalRunner),
             cursors,
@@ -234,14 +231,13 @@ final class SessionWiring {
             new ExplainCommand(
                 services.planner(),
                 services.clock(),
-                writer,
                 rows,
                 transaction,
                 attempts,
                 executor,
                 commit),
             new DiscardCommand(
-                session, writer, transaction, resources, statements, portals, commit, temporary),
+                session, transaction, resources, statements, portals, commit, temporary),
             new ClusterSettingCommands(
                 services.version(),
                 services.settings(),
@@ -249,7 +245,7 @@ final class SessionWiring {
                 writer,
                 rows,
                 transaction),
-            new ShowJobsCommand(services.jobs(), writer, rows, session.user()),
+            new ShowJobsCommand(services.jobs(), rows, session.user()),
             new JobCommands(
                 session,
                 services.jobs(),
@@ -262,8 +258,7 @@ final class SessionWiring {
             copyRunner);
 
     // The protocol.
-    var runner =
-        new StatementRunner(writer, transaction, opener, executor, portalRunner, ddl, commands);
+    var runner = new StatementRunner(writer, transaction, opener, executor, portalRunner, commands);
     var nested =
         new NestedStatements(
             writer,
@@ -271,7 +266,7 @@ final class SessionWiring {
             executor,
             attempts,
             new NestedCommands(
-                runner, transaction, commit, cursors, portals, round, writer, session.user()));
+                commands, transaction, commit, cursors, portals, round, writer, session.user()));
     var routineCursors =
         new RoutineCursors(transaction, portals, cursors, nested, services::nowMicros);
     resources.routines().register(RoutineBody.SQL, new SqlLanguage(nested, executor));
@@ -299,7 +294,6 @@ final class SessionWiring {
             transaction,
             runner,
             preparer,
-            describer,
             executor,
             lifecycle,
             copy,

@@ -8,11 +8,14 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.tree.CurrentOf;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.QueryBody;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,7 +50,8 @@ final class ChangePrinter {
           case Statement.Update it -> new ChangePrinter(printer, it.table()).update(it);
           case Statement.Delete it -> new ChangePrinter(printer, it.table()).delete(it);
           case Statement.Merge it -> new ChangePrinter(printer, it.table()).merge(it);
-          default -> throw new AssertionError("not a change of rows: " + statement.getClass());
+          case Statement.Query _, Ddl _, Utility _, JobStatement _ ->
+              throw new AssertionError("not a change of rows: " + statement.tag());
         };
     printer.entries.leave();
     printer.ctes.subList(ctes, printer.ctes.size()).clear();

@@ -341,7 +341,13 @@ public sealed interface Ddl extends Statement {
   /// ALTER TABLE, and ALTER INDEX, VIEW, SCHEMA, DATABASE as far as they rename or change the
   /// owner.
   record Alter(ObjectKind kind, SqlIdentifier name, boolean ifExists, List<AlterAction> actions)
-      implements Ddl {}
+      implements Ddl {
+    /// Whether it splits or unsplits ranges, which takes effect at once and outside the catalog.
+    public boolean splits() {
+      return actions.stream()
+          .anyMatch(it -> it instanceof AlterAction.SplitAt || it instanceof AlterAction.Unsplit);
+    }
+  }
 
   /// One action of ALTER.
   sealed interface AlterAction {

@@ -14,7 +14,6 @@ import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -54,6 +53,9 @@ public final class NestedStatements {
 
   /** The session's ways to run what is neither a query nor DML. */
   public interface Commands {
+    /// Refuses a statement that no routine may run.
+    void requireNestable(ParsedStatement parsed);
+
     void run(ParsedStatement parsed, Arguments arguments);
 
     /** Ends the transaction and opens the next. */
@@ -226,7 +228,7 @@ public final class NestedStatements {
   private Outcome command(ParsedStatement parsed, Bindings bindings, RowSink sink) {
     Invocation invocation = Objects.requireNonNull(current);
     Statement statement = parsed.statement();
-    Nestable.require(parsed);
+    commands.requireNestable(parsed);
     if (invocation.readOnly) {
       throw notVolatile(verb(parsed.sql()));
     }
@@ -237,10 +239,9 @@ public final class NestedStatements {
         || statement instanceof Utility.SetVariable)) { // these may have to come before any query
       invocation.beforeStatement();
     }
+    // The query of DECLARE does not see the variables of the routine.
     boolean holdsQuery =
-        statement instanceof Ddl.CreateTableAs
-            || statement instanceof Utility.Explain
-            || statement instanceof Utility.Call;
+        statement instanceof Statement.QueryHolder && !(statement instanceof Utility.DeclareCursor);
     Arguments arguments =
         holdsQuery || parsed.parameterCount() > 0
             ? new Arguments(

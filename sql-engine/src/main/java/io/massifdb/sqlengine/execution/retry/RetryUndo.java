@@ -1,6 +1,8 @@
 package io.massifdb.sqlengine.execution.retry;
 
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.LinkedHashMap;
@@ -43,16 +45,10 @@ public final class RetryUndo {
   public void aboutToRun(Statement statement) {
     possible &=
         switch (statement) {
-          case Utility.Begin _,
-              Utility.Commit _,
-              Utility.SetTransaction _,
-              Utility.SetVariable _,
-              Utility.SetConstraints _,
-              Utility.Savepoint _,
-              Utility.Release _,
-              Utility.RollbackTo _ ->
-              true;
-          default -> statement instanceof Statement.Planned;
+          case Utility.Rollback _ -> false;
+          case Statement.Planned _, Utility.TransactionControl _ -> true;
+          case Utility.SetTransaction _, Utility.SetVariable _, Utility.SetConstraints _ -> true;
+          case Ddl _, Utility _, JobStatement _ -> false;
         };
   }
 

@@ -1,12 +1,21 @@
 package io.massifdb.sqlengine.session.dispatch;
 
+import static io.massifdb.sqlengine.state.authorization.AccessRule.Unchecked.ANY_ROLE;
+import static io.massifdb.sqlengine.state.authorization.AccessRule.Unchecked.ITEM_BY_ITEM;
+import static io.massifdb.sqlengine.state.authorization.AccessRule.Unchecked.PRIVILEGES_OF_PLAN;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.session.resources.SessionResources;
-import io.massifdb.sqlengine.state.notification.NotificationRequests;
+import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
+import io.massifdb.sqlengine.state.authorization.AccessRule;
+import io.massifdb.sqlengine.state.notification.NotificationRequests.Request;
 import io.massifdb.sqlengine.statement.command.CallCommand;
+import io.massifdb.sqlengine.statement.command.CheckTableCommand;
 import io.massifdb.sqlengine.statement.command.ClusterSettingCommands;
 import io.massifdb.sqlengine.statement.command.MaintenanceCommands;
 import io.massifdb.sqlengine.statement.command.SettingCommands;
@@ -14,24 +23,35 @@ import io.massifdb.sqlengine.statement.commit.TransactionCommands;
 import io.massifdb.sqlengine.statement.copy.CopyRunner;
 import io.massifdb.sqlengine.statement.cursor.CursorCommands;
 import io.massifdb.sqlengine.statement.ddl.DdlContexts;
+import io.massifdb.sqlengine.statement.ddl.DdlRunner;
+import io.massifdb.sqlengine.statement.explain.Explainer;
 import io.massifdb.sqlengine.statement.job.JobCommands;
 import io.massifdb.sqlengine.statement.job.ShowJobsCommand;
+import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
-import org.apache.calcite.sql.SqlIdentifier;
+import io.massifdb.sqlfrontend.tree.Utility.ClusterSettingStatement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Authorizes a statement that is neither a query, DML nor DDL, and hands it to the class that runs
- * it.
- */
+/// Runs the statements that are neither queries nor DML. It gives each command its
+/// [CommandHandler], and hands DDL to [DdlRunner].
 public final class CommandRunner {
+  private static final AccessRule CLUSTER_SETTINGS =
+      role -> role.superuser("show or change cluster settings");
+
   private final ResultSink results;
   private final SessionTransaction transaction;
   private final SessionResources resources;
   private final DdlContexts contexts;
+  private final DdlRunner ddl;
+  private final StatementPreparer preparer;
   private final TransactionCommands transactions;
   private final SettingCommands settings;
   private final PreparedCommands prepared;
@@ -50,6 +70,8 @@ public final class CommandRunner {
       SessionTransaction transaction,
       SessionResources resources,
       DdlContexts contexts,
+      DdlRunner ddl,
+      StatementPreparer preparer,
       TransactionCommands transactions,
       SettingCommands settings,
       PreparedCommands prepared,
@@ -66,6 +88,8 @@ public final class CommandRunner {
     this.transaction = transaction;
     this.resources = resources;
     this.contexts = contexts;
+    this.ddl = ddl;
+    this.preparer = preparer;
     this.transactions = transactions;
     this.settings = settings;
     this.prepared = prepared;
@@ -80,80 +104,182 @@ public final class CommandRunner {
     this.copyRunner = copyRunner;
   }
 
-  /**
-   * @param describeRows no Describe message came before, so the command describes its rows itself
-   */
+  /// @param describeRows no Describe message came before, so the command describes its rows itself
   void run(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
-    contexts.authorize(parsed.statement());
-    switch (parsed.statement()) {
-      case Utility.Begin begin -> transactions.begin(begin, parsed.asOf());
-      case Utility.Commit(boolean chain) -> transactions.end(/* commit= */ true, chain);
-      case Utility.Rollback(boolean chain) -> transactions.end(/* commit= */ false, chain);
-      case Utility.Savepoint(String name) -> transactions.savepoint(name);
-      case Utility.Release(String name) -> transactions.release(name);
-      case Utility.RollbackTo(String name) -> transactions.rollbackTo(name);
-      case Utility.SetTransaction set -> transactions.setTransaction(set, parsed.asOf());
-      case Utility.SetConstraints(var names, boolean deferred) ->
-          transactions.setConstraints(names, deferred);
-      case Utility.LockTable lock -> transactions.lockTable(lock);
-      case Utility.SetVariable set -> {
-        clusterSettings.warnIfNamed(set.name());
-        settings.set(set);
-      }
-      case Utility.Reset(String name) -> settings.reset(name);
-      case Utility.Show(String name) when name.equals("jobs") -> showJobs.run(describeRows);
-      case Utility.Show(String name) -> settings.show(name, describeRows);
-      case Utility.ClusterSettingStatement setting -> clusterSettings.run(setting, describeRows);
-      case Utility.Discard(String what) -> discard.run(what);
-      case Utility.Explain statement
-          when statement.statement() instanceof Utility.Execute execute ->
-          explain.run(statement, prepared.bind(execute), describeRows);
-      case Utility.Explain statement -> explain.run(statement, parsed, arguments, describeRows);
-      case Utility.Prepare prepare -> prepared.prepare(prepare, parsed.sql());
-      case Utility.Execute execute -> {
-        ParsedStatement command = prepared.execute(execute, arguments, describeRows);
-        if (command != null) {
-          run(command, arguments, describeRows);
-        }
-      }
-      case Utility.Deallocate(String name) -> prepared.deallocate(name);
-      case Utility.DeclareCursor cursor -> {
-        arguments.requireFor(parsed);
-        cursors.declare(cursor, arguments);
-      }
-      case Utility.Fetch fetch -> cursors.fetch(fetch, arguments, describeRows);
-      case Utility.CloseCursor(String name) -> cursors.close(name);
-      case Utility.Analyze analyze -> maintenance.analyze(analyze);
-      case Utility.CheckTable check -> maintenance.checkTable(check, describeRows);
-      case JobStatement job -> jobs.run(job, parsed, arguments, describeRows);
-      case Utility.Call call -> calls.run(call, parsed, arguments, describeRows);
-      case Utility.Do block -> resources.plPgSql().run(block);
-      case Utility.Upkeep upkeep -> maintenance.upkeep(upkeep);
-      case Utility.AlterLargeObject(long oid, SqlIdentifier owner) -> {
-        transaction.ensure();
-        transaction.open().beginStatement();
-        resources.largeObjects().changeOwner(oid, contexts.current().roleName(owner));
-        results.commandComplete("ALTER LARGE OBJECT");
-      }
-      case Utility.Listen(String channel) -> {
-        resources.notifications().request(new NotificationRequests.Request.Listen(channel));
-        results.commandComplete("LISTEN");
-      }
-      case Utility.Unlisten(String channel) -> {
-        resources.notifications().request(new NotificationRequests.Request.Unlisten(channel));
-        results.commandComplete("UNLISTEN");
-      }
-      case Utility.Notify(String channel, String payload) -> {
-        resources.notifications().send(channel, payload);
-        results.commandComplete("NOTIFY");
-      }
-      case Utility.Copy copy when !copy.from() -> copyRunner.out(copy);
-      case Utility.Copy _ -> throw unsupported("COPY FROM STDIN in the extended query protocol");
-      case Statement other -> throw unsupported(other.getClass().getSimpleName());
+    if (parsed.statement() instanceof Ddl statement) {
+      Kind audit = ddl.handler(statement).audit();
+      transaction.audit().run(parsed, audit, () -> ddl.run(statement, parsed, arguments));
+    } else {
+      CommandHandler handler = handler(parsed, arguments, describeRows);
+      transaction.audit().run(parsed, handler.audit, () -> run(parsed.statement(), handler));
     }
   }
 
-  private static SqlException unsupported(String what) {
-    return new SqlException(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported yet");
+  private void run(Statement statement, CommandHandler handler) {
+    contexts.authorize(statement, handler.rule);
+    handler.action.run();
+    if (!handler.sendsOwnTag) {
+      results.commandComplete(statement.tag());
+    }
+  }
+
+  /// Returns the columns of a statement's result; none if it gives no rows.
+  List<Column> columns(PreparedStatement statement) {
+    ParsedStatement parsed = statement.parsed();
+    if (parsed == null) {
+      return List.of();
+    }
+    if (parsed.statement() instanceof Statement.Planned) {
+      return preparer.columns(statement);
+    }
+    var types = new Arguments(new ArrayList<>(statement.parameterTypes()), List.of(), new short[0]);
+    return handler(parsed, types, false).columns.get();
+  }
+
+  /// Returns the command's name for the error if a routine may not run it, and else null.
+  @Nullable String standaloneName(ParsedStatement parsed) {
+    if (parsed.statement() instanceof Ddl statement) {
+      return ddl.handler(statement).standaloneName(statement);
+    }
+    return handler(parsed, Arguments.NONE, false).standalone ? parsed.statement().tag() : null;
+  }
+
+  /// The switch has no default, so a new command does not compile until it has a handler.
+  private CommandHandler handler(
+      ParsedStatement parsed, Arguments arguments, boolean describeRows) {
+    return switch (parsed.statement()) {
+      case Utility.Begin it -> forAnyRole(() -> transactions.begin(it, parsed.asOf()));
+      case Utility.Commit it ->
+          forAnyRole(() -> transactions.end(/* commit= */ true, it.chain())).sendingOwnTag();
+      case Utility.Rollback it ->
+          forAnyRole(() -> transactions.end(/* commit= */ false, it.chain())).sendingOwnTag();
+      case Utility.Savepoint it -> forAnyRole(() -> transactions.savepoint(it.name()));
+      case Utility.Release it -> forAnyRole(() -> transactions.release(it.name()));
+      case Utility.RollbackTo it -> forAnyRole(() -> transactions.rollbackTo(it.name()));
+      case Utility.SetTransaction it ->
+          forAnyRole(() -> transactions.setTransaction(it, parsed.asOf()));
+      case Utility.SetConstraints it ->
+          forAnyRole(() -> transactions.setConstraints(it.names(), it.deferred()));
+      case Utility.LockTable it ->
+          new CommandHandler(role -> role.lock(it), () -> transactions.lockTable(it));
+      case Utility.SetVariable it -> new CommandHandler(ITEM_BY_ITEM, () -> set(it));
+      case Utility.Reset it -> forAnyRole(() -> settings.reset(it.name()));
+      case Utility.Show it when it.name().equals("jobs") ->
+          new CommandHandler(ITEM_BY_ITEM, () -> showJobs.run(describeRows))
+              .returning(ShowJobsCommand::columns);
+      case Utility.Show it ->
+          new CommandHandler(ITEM_BY_ITEM, () -> settings.show(it.name(), describeRows))
+              .returning(() -> SettingCommands.columns(it.name()));
+      case ClusterSettingStatement.Set it ->
+          new CommandHandler(CLUSTER_SETTINGS, () -> clusterSettings.set(it)).audited(Kind.ADMIN);
+      case ClusterSettingStatement.Show it ->
+          new CommandHandler(CLUSTER_SETTINGS, () -> clusterSettings.show(it, describeRows))
+              .returning(() -> ClusterSettingCommands.columns(it));
+      case Utility.Discard it ->
+          forAnyRole(() -> discard.run(it.what()))
+              .standalone(!Set.of("plans", "sequences").contains(it.what()));
+      case Utility.Explain it ->
+          new CommandHandler(PRIVILEGES_OF_PLAN, () -> explain(it, parsed, arguments, describeRows))
+              .returning(() -> List.of(Explainer.column(it)));
+      case Utility.Prepare it -> forAnyRole(() -> prepared.prepare(it, parsed.sql()));
+      case Utility.Execute it ->
+          new CommandHandler(PRIVILEGES_OF_PLAN, () -> execute(it, arguments, describeRows))
+              .returning(() -> prepared.find(it.name()).map(this::columns).orElse(List.of()))
+              .sendingOwnTag();
+      case Utility.Deallocate it -> forAnyRole(() -> prepared.deallocate(it.name()));
+      case Utility.DeclareCursor it ->
+          new CommandHandler(PRIVILEGES_OF_PLAN, () -> cursors.declare(it, parsed, arguments));
+      case Utility.Fetch it ->
+          forAnyRole(() -> cursors.fetch(it, arguments, describeRows))
+              .returning(() -> cursors.columns(it, this::columns))
+              .sendingOwnTag();
+      case Utility.CloseCursor it -> forAnyRole(() -> cursors.close(it.name()));
+      case Utility.Analyze it ->
+          new CommandHandler(ITEM_BY_ITEM, () -> maintenance.analyze(it)).standalone(it.vacuum());
+      case Utility.CheckTable it ->
+          new CommandHandler(
+                  role -> it.tables().forEach(role::ownRelation),
+                  () -> maintenance.checkTable(it, describeRows))
+              .returning(CheckTableCommand::columns);
+      case Utility.Upkeep it when it.command().equals("CHECKPOINT") ->
+          new CommandHandler(role -> role.superuser("do CHECKPOINT"), () -> {});
+      case Utility.Upkeep it ->
+          forAnyRole(() -> maintenance.upkeep(it)).standalone(it.command().equals("VACUUM"));
+      case Utility.Call it ->
+          new CommandHandler(
+                  PRIVILEGES_OF_PLAN, () -> calls.run(it, parsed, arguments, describeRows))
+              .returning(
+                  () -> CallCommand.columns(preparer.planArguments(it, parsed, arguments.types())));
+      case Utility.Do it ->
+          new CommandHandler(
+              role -> role.useLanguage(it.language()), () -> resources.plPgSql().run(it));
+      case Utility.AlterLargeObject it ->
+          new CommandHandler(ITEM_BY_ITEM, () -> changeOwner(it)).audited(Kind.PRIVILEGE);
+      case Utility.Listen it ->
+          forAnyRole(() -> resources.notifications().request(new Request.Listen(it.channel())));
+      case Utility.Unlisten it ->
+          forAnyRole(() -> resources.notifications().request(new Request.Unlisten(it.channel())));
+      case Utility.Notify it ->
+          forAnyRole(() -> resources.notifications().send(it.channel(), it.payload()));
+      case Utility.Copy it when it.from() ->
+          unsupported(PRIVILEGES_OF_PLAN, "COPY FROM STDIN in the extended query protocol");
+      case Utility.Copy it ->
+          new CommandHandler(PRIVILEGES_OF_PLAN, () -> copyRunner.out(it)).sendingOwnTag();
+      case JobStatement it ->
+          new CommandHandler(
+                  it instanceof JobStatement.ControlJob
+                      ? ITEM_BY_ITEM
+                      : role -> role.superuser("do " + it.command()),
+                  () -> jobs.run(it, parsed, arguments, describeRows))
+              .returning(() -> jobs.columns(it))
+              .audited(it.isShow() ? null : Kind.ADMIN)
+              .standalone(!it.isShow())
+              .sendingOwnTag();
+      // Only the EXECUTE of prepared DDL runs this handler.
+      case Ddl it -> unsupported(ddl.handler(it).rule(), it.getClass().getSimpleName());
+      case Statement.Planned it -> throw new AssertionError("not a command: " + it.tag());
+    };
+  }
+
+  private static CommandHandler forAnyRole(Runnable action) {
+    return new CommandHandler(ANY_ROLE, action);
+  }
+
+  private static CommandHandler unsupported(AccessRule rule, String what) {
+    return new CommandHandler(
+        rule,
+        () -> {
+          throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, what + " is not supported yet");
+        });
+  }
+
+  private void set(Utility.SetVariable set) {
+    clusterSettings.warnIfNamed(set.name());
+    settings.set(set);
+  }
+
+  private void explain(
+      Utility.Explain statement,
+      ParsedStatement parsed,
+      Arguments arguments,
+      boolean describeRows) {
+    if (statement.statement() instanceof Utility.Execute execute) {
+      explain.run(statement, prepared.bind(execute), describeRows);
+    } else {
+      explain.run(statement, parsed, arguments, describeRows);
+    }
+  }
+
+  private void execute(Utility.Execute execute, Arguments arguments, boolean describeRows) {
+    ParsedStatement command = prepared.execute(execute, arguments, describeRows);
+    if (command != null) {
+      run(command.statement(), handler(command, arguments, describeRows));
+    }
+  }
+
+  private void changeOwner(Utility.AlterLargeObject alter) {
+    transaction.ensure();
+    transaction.open().beginStatement();
+    resources.largeObjects().changeOwner(alter.oid(), contexts.current().roleName(alter.owner()));
   }
 }

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.session.dispatch;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.session.resources.SessionResources;
@@ -10,13 +9,11 @@ import io.massifdb.sqlengine.statement.commit.SessionCommit;
 import io.massifdb.sqlengine.statement.ddl.TemporaryTables;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
-import java.util.Locale;
 import java.util.Map;
 
 /** DISCARD: returns a session, or a part of it, to its state at the start. */
 public final class DiscardCommand {
   private final SessionContext session;
-  private final ResultSink results;
   private final SessionTransaction transaction;
   private final SessionResources resources;
   private final Map<String, PreparedStatement> statements;
@@ -26,7 +23,6 @@ public final class DiscardCommand {
 
   public DiscardCommand(
       SessionContext session,
-      ResultSink results,
       SessionTransaction transaction,
       SessionResources resources,
       Map<String, PreparedStatement> statements,
@@ -34,7 +30,6 @@ public final class DiscardCommand {
       SessionCommit commit,
       TemporaryTables temporary) {
     this.session = session;
-    this.results = results;
     this.transaction = transaction;
     this.resources = resources;
     this.statements = statements;
@@ -70,6 +65,5 @@ public final class DiscardCommand {
       }
       temporary.drop();
     }
-    results.commandComplete("DISCARD " + what.toUpperCase(Locale.ROOT));
   }
 }

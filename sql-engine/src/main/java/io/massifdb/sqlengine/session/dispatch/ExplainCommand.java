@@ -3,7 +3,6 @@ package io.massifdb.sqlengine.session.dispatch;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portal;
@@ -22,7 +21,6 @@ import java.util.List;
 public final class ExplainCommand {
   private final StatementPlanner planner;
   private final Clock clock;
-  private final ResultSink results;
   private final TextRows rows;
   private final SessionTransaction transaction;
   private final Attempts attempts;
@@ -32,7 +30,6 @@ public final class ExplainCommand {
   public ExplainCommand(
       StatementPlanner planner,
       Clock clock,
-      ResultSink results,
       TextRows rows,
       SessionTransaction transaction,
       Attempts attempts,
@@ -40,7 +37,6 @@ public final class ExplainCommand {
       SessionCommit commit) {
     this.planner = planner;
     this.clock = clock;
-    this.results = results;
     this.rows = rows;
     this.transaction = transaction;
     this.attempts = attempts;
@@ -89,7 +85,6 @@ public final class ExplainCommand {
     List<String> lines = explainer.explain(inner, arguments, this::commitIfAlone);
     rows.describe(List.of(Explainer.column(explain)), describeRows);
     lines.forEach(rows::row);
-    results.commandComplete("EXPLAIN");
   }
 
   /** Writes leave the gateway only at the commit, so EXPLAIN ANALYZE measures the commit too. */

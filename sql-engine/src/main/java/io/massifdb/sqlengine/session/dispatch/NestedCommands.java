@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.session.dispatch;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.OwnerWork;
 import io.massifdb.sqlengine.execution.nested.NestedStatements;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the commands and the DDL of routines as those of the client are run. */
 public record NestedCommands(
-    StatementRunner runner,
+    CommandRunner commands,
     SessionTransaction transaction,
     SessionCommit sessionCommit,
     CursorCommands cursors,
@@ -26,6 +28,23 @@ public record NestedCommands(
     ResultSink results,
     SessionUser user)
     implements NestedStatements.Commands {
+  @Override
+  public void requireNestable(ParsedStatement parsed) {
+    if (parsed.statement() instanceof Utility.TransactionControl) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "unsupported transaction command in a routine");
+    }
+    if (parsed.statement() instanceof Utility.Copy) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot COPY to/from client in a routine");
+    }
+    String command = commands.standaloneName(parsed);
+    if (command != null) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot be executed from a function");
+    }
+  }
+
   @Override
   public void run(ParsedStatement parsed, Arguments arguments) {
     String lasting = user.isRestricted() ? lastingEffect(parsed.statement()) : null;
@@ -37,18 +56,13 @@ public record NestedCommands(
       round.giveUp();
       transaction.nesting().neverRepeat(); // a rollback would not take it back
     }
-    runner.runCommand(parsed, arguments, true);
+    commands.run(parsed, arguments, true);
   }
 
   /// How the statement changes the session beyond its own end; null if it does not.
   private static @Nullable String lastingEffect(Statement statement) {
     return switch (statement) {
-      case Utility.Prepare _ -> "execute PREPARE";
-      case Utility.Deallocate _ -> "execute DEALLOCATE";
-      case Utility.Discard _ -> "execute DISCARD";
-      case Utility.CloseCursor _ -> "execute CLOSE";
-      case Utility.Listen _ -> "execute LISTEN";
-      case Utility.Unlisten _ -> "execute UNLISTEN";
+      case Utility.SessionChange it -> "execute " + it.tag().split(" ", 2)[0];
       case Utility.DeclareCursor cursor when cursor.hold() -> "create a cursor WITH HOLD";
       default -> null;
     };

@@ -16,7 +16,6 @@ import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.session.resources.SessionState;
 import io.massifdb.sqlengine.state.authorization.RunAs;
-import io.massifdb.sqlengine.statement.prepared.StatementDescriber;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -29,6 +28,7 @@ import io.massifdb.txnlayer.IsolationLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** PREPARE, EXECUTE and DEALLOCATE. */
@@ -41,7 +41,6 @@ public final class PreparedCommands {
   private final Map<String, PreparedStatement> statements;
   private final SessionState state;
   private final StatementPreparer preparer;
-  private final StatementDescriber describer;
   private final PlanExecutor executor;
   private final PortalRunner portalRunner;
 
@@ -54,7 +53,6 @@ public final class PreparedCommands {
       Map<String, PreparedStatement> statements,
       SessionState state,
       StatementPreparer preparer,
-      StatementDescriber describer,
       PlanExecutor executor,
       PortalRunner portalRunner) {
     this.session = session;
@@ -65,7 +63,6 @@ public final class PreparedCommands {
     this.statements = statements;
     this.state = state;
     this.preparer = preparer;
-    this.describer = describer;
     this.executor = executor;
     this.portalRunner = portalRunner;
   }
@@ -83,7 +80,6 @@ public final class PreparedCommands {
       // As in PostgreSQL, this fixes the snapshot, and with it the partitions that are seen.
       var _ = transaction.open().readTimestamp();
     }
-    results.commandComplete("PREPARE");
   }
 
   /** Looks up a type that the parser knows only by name. */
@@ -112,7 +108,7 @@ public final class PreparedCommands {
       return SqlParser.parseOne(prepared.sql());
     }
     Portal portal = new Portal(prepared, values, arguments.formats());
-    rows.describe(describer.columns(prepared), describeRows);
+    rows.describe(preparer.columns(prepared), describeRows);
     portalRunner.run(portal, parsed, 0);
     return null;
   }
@@ -137,12 +133,8 @@ public final class PreparedCommands {
   public void deallocate(@Nullable String name) {
     if (name == null) {
       statements.keySet().removeIf(it -> !it.isEmpty());
-      results.commandComplete("DEALLOCATE ALL");
-    } else {
-      if (statements.remove(name) == null) {
-        throw noStatement(name);
-      }
-      results.commandComplete("DEALLOCATE");
+    } else if (statements.remove(name) == null) {
+      throw noStatement(name);
     }
   }
 
@@ -173,11 +165,13 @@ public final class PreparedCommands {
     return values;
   }
 
+  Optional<PreparedStatement> find(String name) {
+    return Optional.ofNullable(statements.get(name));
+  }
+
   private PreparedStatement named(Utility.Execute execute) {
-    PreparedStatement prepared = statements.get(execute.name());
-    if (prepared == null) {
-      throw noStatement(execute.name());
-    }
-    return prepared.withCurrentTypes(executor.plans());
+    return find(execute.name())
+        .orElseThrow(() -> noStatement(execute.name()))
+        .withCurrentTypes(executor.plans());
   }
 }

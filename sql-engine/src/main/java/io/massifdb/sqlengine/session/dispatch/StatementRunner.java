@@ -7,6 +7,7 @@ import io.massifdb.expression.datetime.IntervalParser;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
 import io.massifdb.sqlengine.execution.TransactionOpener;
@@ -14,12 +15,11 @@ import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.plan.SessionPlans;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.execution.portal.Portal;
+import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.statement.ddl.DdlRunner;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
-import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -27,8 +27,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one statement in the session's transaction. It hands queries and DML to {@link
- * PortalRunner}, DDL to {@link DdlRunner} and all else to {@link CommandRunner}.
+ * Runs one statement in the session's transaction. It hands queries and DML to {@link PortalRunner}
+ * and all else to {@link CommandRunner}.
  */
 public final class StatementRunner {
   private final ResultSink results;
@@ -36,7 +36,6 @@ public final class StatementRunner {
   private final TransactionOpener opener;
   private final PlanExecutor executor;
   private final PortalRunner portalRunner;
-  private final DdlRunner ddl;
   private final CommandRunner commands;
   private final SessionPlans plans;
 
@@ -46,14 +45,12 @@ public final class StatementRunner {
       TransactionOpener opener,
       PlanExecutor executor,
       PortalRunner portalRunner,
-      DdlRunner ddl,
       CommandRunner commands) {
     this.results = results;
     this.transaction = transaction;
     this.opener = opener;
     this.executor = executor;
     this.portalRunner = portalRunner;
-    this.ddl = ddl;
     this.commands = commands;
     this.plans = executor.plans();
   }
@@ -61,7 +58,7 @@ public final class StatementRunner {
   /** A statement of a simple query: describes its rows itself, always in text. */
   public void runSimple(ParsedStatement parsed) {
     if (!(parsed.statement() instanceof Statement.Planned)) {
-      runCommand(parsed, Arguments.NONE, true);
+      commands.run(parsed, Arguments.NONE, true);
       return;
     }
     opener.begin(parsed);
@@ -127,19 +124,22 @@ public final class StatementRunner {
       return;
     }
     if (!(parsed.statement() instanceof Statement.Planned)) {
-      runCommand(parsed, portal.arguments(), false);
+      commands.run(parsed, portal.arguments(), false);
       portal.finish();
       return;
     }
     portalRunner.run(portal, parsed, maxRows);
   }
 
-  void runCommand(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
-    boolean isDdl = parsed.statement() instanceof Ddl;
-    Runnable body =
-        isDdl
-            ? () -> ddl.run(parsed, arguments)
-            : () -> commands.run(parsed, arguments, describeRows);
-    transaction.audit().run(parsed, isDdl, body);
+  /** RowDescription or NoData of a prepared statement. */
+  public void describe(PreparedStatement statement, short[] formats) {
+    List<Column> columns = opener.withoutBeginning(() -> commands.columns(statement));
+    ParsedStatement parsed = statement.parsed();
+    boolean query = parsed != null && parsed.statement() instanceof Statement.Query;
+    if (columns.isEmpty() && !query) {
+      results.noData();
+    } else {
+      results.rowDescription(ResultEncoder.withFormats(columns, formats));
+    }
   }
 }

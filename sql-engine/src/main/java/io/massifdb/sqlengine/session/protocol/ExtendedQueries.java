@@ -16,7 +16,6 @@ import io.massifdb.sqlengine.execution.retry.RetryUndo;
 import io.massifdb.sqlengine.session.dispatch.StatementRunner;
 import io.massifdb.sqlengine.session.resources.SessionState;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
-import io.massifdb.sqlengine.statement.prepared.StatementDescriber;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -36,7 +35,6 @@ public final class ExtendedQueries {
   private final SessionTransaction transaction;
   private final StatementRunner runner;
   private final StatementPreparer preparer;
-  private final StatementDescriber describer;
   private final PlanExecutor executor;
   private final StatementLifecycle lifecycle;
   private final CopySubprotocol copy;
@@ -57,7 +55,6 @@ public final class ExtendedQueries {
       SessionTransaction transaction,
       StatementRunner runner,
       StatementPreparer preparer,
-      StatementDescriber describer,
       PlanExecutor executor,
       StatementLifecycle lifecycle,
       CopySubprotocol copy,
@@ -71,7 +68,6 @@ public final class ExtendedQueries {
     this.transaction = transaction;
     this.runner = runner;
     this.preparer = preparer;
-    this.describer = describer;
     this.executor = executor;
     this.lifecycle = lifecycle;
     this.copy = copy;
@@ -172,7 +168,7 @@ public final class ExtendedQueries {
         lifecycle.stoppable(
             statement.sql(),
             () -> {
-              describer.describe(statement, formats);
+              runner.describe(statement, formats);
               return statement;
             });
   }

@@ -4,11 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
 import io.massifdb.sqlfrontend.lexer.Redaction;
-import io.massifdb.sqlfrontend.tree.Ddl;
-import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
-import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +45,10 @@ public final class SessionAudit {
     running = null;
   }
 
-  /** Runs a statement and records it if it is of an audited kind. */
-  public void run(ParsedStatement parsed, boolean definition, Runnable body) {
-    Kind kind = kind(parsed.statement(), definition);
+  /// Runs a statement and records it.
+  ///
+  /// @param kind null for a statement that is not audited
+  public void run(ParsedStatement parsed, @Nullable Kind kind, Runnable body) {
     if (kind == null) {
       body.run();
       return;
@@ -71,27 +68,6 @@ public final class SessionAudit {
   /** Records that the running statement did something which no rollback undoes. */
   public void administered() {
     log.record(event(Kind.ADMIN, sql).with("outcome", "executed"));
-  }
-
-  private static @Nullable Kind kind(Statement statement, boolean definition) {
-    return switch (statement) {
-      case Ddl.CreateRole _, Ddl.AlterRole _, Ddl.GrantRole _ -> Kind.ROLE;
-      case Ddl.Drop drop when drop.kind() == ObjectKind.ROLE -> Kind.ROLE;
-      case Ddl.Alter alter when alter.kind() == ObjectKind.ROLE -> Kind.ROLE;
-      case Ddl.AlterSettings alter when alter.kind() == ObjectKind.ROLE -> Kind.ROLE;
-      case Ddl.Alter alter when alter.actions().stream().anyMatch(SessionAudit::splits) ->
-          Kind.ADMIN;
-      case JobStatement job -> job.isShow() ? null : Kind.ADMIN;
-      case Utility.ClusterSettingStatement.Set _ -> Kind.ADMIN;
-      case Ddl.Grant _, Ddl.GrantByDefault _, Ddl.Owned _, Utility.AlterLargeObject _ ->
-          Kind.PRIVILEGE;
-      default -> definition ? Kind.DDL : null;
-    };
-  }
-
-  /** These take effect at once, whatever becomes of the transaction. */
-  private static boolean splits(Ddl.AlterAction action) {
-    return action instanceof Ddl.AlterAction.SplitAt || action instanceof Ddl.AlterAction.Unsplit;
   }
 
   /** The client is about to get this error. */

@@ -10,40 +10,16 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.tree.Ddl;
-import io.massifdb.sqlfrontend.tree.JobStatement;
-import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * States who may run each kind of statement. The switch has no default, so a new kind does not
- * compile until it has a rule. What is known only while a statement runs, or can also be reached
- * through a function, is decided by the other public methods. Every refusal is an SqlException with
- * SQLSTATE 42501.
- */
+/// Applies the [AccessRule] of a statement. What is known only while a statement runs, or can also
+/// be reached through a function, is decided by the other public methods. Every refusal is an
+/// SqlException with SQLSTATE 42501.
 public final class Authorizer {
   private Authorizer() {}
-
-  private sealed interface Rule {}
-
-  private enum Fixed implements Rule {
-    /** The statement affects only its own session, or PostgreSQL allows it to every role. */
-    ANY_ROLE,
-    /** The statement runs a plan, and {@link AccessCheck} checks each run of a plan. */
-    PRIVILEGES_OF_PLAN,
-    /**
-     * The statement asks a method of this class for each item, because it skips a forbidden item,
-     * because the items are not in the catalog, or because a function can do the same.
-     */
-    ITEM_BY_ITEM
-  }
-
-  /** Superusers pass; every other role must pass the check. */
-  private record Requires(Consumer<Requirements> check) implements Rule {}
 
   /**
    * Refuses a statement that the current role may not run.
@@ -51,11 +27,11 @@ public final class Authorizer {
    * @param context the role and the catalog under which the statement will run; asked for only if
    *     the rule needs it
    */
-  public static void check(Statement statement, Supplier<DdlContext> context) {
-    if (rule(statement) instanceof Requires(var check)) {
+  public static void check(AccessRule rule, Supplier<DdlContext> context) {
+    if (!(rule instanceof AccessRule.Unchecked)) {
       DdlContext current = context.get();
       if (!current.rights().isUnrestricted()) {
-        check.accept(new Requirements(current));
+        rule.check(new Requirements(current));
       }
     }
   }
@@ -155,93 +131,6 @@ public final class Authorizer {
 
   public static SqlException refusal(String message) {
     return new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, message);
-  }
-
-  private static Rule rule(Statement statement) {
-    return switch (statement) {
-      case Statement.Query _,
-          Statement.Insert _,
-          Statement.Update _,
-          Statement.Delete _,
-          Statement.Merge _,
-          Utility.Copy _,
-          Utility.Explain _,
-          Utility.Call _,
-          Utility.Execute _,
-          Utility.DeclareCursor _ ->
-          Fixed.PRIVILEGES_OF_PLAN;
-      case Utility.Begin _,
-          Utility.Commit _,
-          Utility.Rollback _,
-          Utility.Savepoint _,
-          Utility.Release _,
-          Utility.RollbackTo _,
-          Utility.SetTransaction _,
-          Utility.SetConstraints _,
-          Utility.Reset _,
-          Utility.Discard _,
-          Utility.Prepare _,
-          Utility.Deallocate _,
-          Utility.Fetch _,
-          Utility.CloseCursor _,
-          Utility.Listen _,
-          Utility.Notify _,
-          Utility.Unlisten _ ->
-          Fixed.ANY_ROLE;
-      case Utility.SetVariable _, // checkSetRole, checkSetSessionAuthorization
-          Utility.Show _, // maySeeJob
-          JobStatement.ControlJob _, // checkControlJob
-          Utility.Analyze _, // mayAnalyze
-          Utility.AlterLargeObject _ -> // checkLargeObject, checkNewOwner
-          Fixed.ITEM_BY_ITEM;
-      case Utility.Upkeep upkeep ->
-          upkeep.command().equals("CHECKPOINT")
-              ? new Requires(role -> role.superuser("do CHECKPOINT"))
-              : Fixed.ANY_ROLE; // the others do nothing
-      case JobStatement job -> new Requires(role -> role.superuser("do " + job.command()));
-      case Utility.ClusterSettingStatement _ ->
-          new Requires(role -> role.superuser("show or change cluster settings"));
-      case Utility.Do block -> new Requires(role -> role.useLanguage(block.language()));
-      case Utility.LockTable lock -> new Requires(role -> role.lock(lock));
-      case Ddl.Truncate truncate -> new Requires(role -> role.truncate(truncate));
-      case Ddl.CreateTable create ->
-          new Requires(role -> role.create(create.name(), create.temporary()));
-      case Ddl.CreateTableAs create ->
-          new Requires(role -> role.create(create.name(), create.temporary()));
-      case Ddl.CreateView create ->
-          new Requires(role -> role.create(create.name(), create.temporary()));
-      case Ddl.CreateSequence create ->
-          new Requires(role -> role.create(create.name(), create.temporary()));
-      case Ddl.CreateIndex create -> new Requires(role -> role.createIndex(create.table()));
-      case Ddl.Reindex reindex -> new Requires(role -> role.reindex(reindex));
-      case Utility.CheckTable check ->
-          new Requires(role -> check.tables().forEach(role::ownRelation));
-      case Ddl.CreateSchema _ -> new Requires(Requirements::createInDatabase);
-      case Ddl.CreateDatabase _ -> new Requires(Requirements::createDatabase);
-      case Ddl.RefreshMaterializedView refresh ->
-          new Requires(role -> role.ownRelation(refresh.name()));
-      case Ddl.AlterSequence alter -> new Requires(role -> role.ownRelation(alter.name()));
-      case Ddl.Alter alter -> new Requires(role -> role.alter(alter));
-      case Ddl.Drop drop -> new Requires(role -> role.drop(drop));
-      case Ddl.DefineType define -> new Requires(role -> role.defineType(define.change()));
-      case Ddl.DefineTrigger define -> new Requires(role -> role.defineTrigger(define.change()));
-      case Ddl.DefinePolicy define ->
-          new Requires(role -> role.ownRelation(define.change().table()));
-      case Ddl.DefineRoutine _ -> Fixed.ITEM_BY_ITEM; // ddl.routine asks for each routine
-      case Ddl.DefineExtension _ -> Fixed.ITEM_BY_ITEM; // it depends on what is installed
-      case Ddl.DefinePublication define ->
-          new Requires(role -> role.publications().check(define.change()));
-      case Ddl.ConfigureZone zone -> new Requires(role -> role.configureZone(zone));
-      case Ddl.Comment comment -> new Requires(role -> role.comment(comment));
-      case Ddl.Grant grant -> new Requires(role -> role.grant(grant)); // and grantAuthority
-      case Ddl.CreateRole create ->
-          new Requires(role -> role.roles().create(create.name(), create.options()));
-      case Ddl.AlterRole alter -> new Requires(role -> role.roles().alter(alter));
-      case Ddl.AlterSettings alter -> new Requires(role -> role.alterSettings(alter));
-      case Ddl.GrantRole grant -> new Requires(role -> role.roles().administer(grant.roles()));
-      case Ddl.GrantByDefault grant -> new Requires(role -> role.roles().memberOf(grant.roles()));
-      case Ddl.Owned owned -> new Requires(role -> role.roles().owned(owned));
-    };
   }
 
   public static void checkLock(Rights rights, Utility.LockTable lock, TableDescriptor table) {

@@ -10,14 +10,14 @@ import io.massifdb.sqlfrontend.tree.PublicationChange;
 import java.util.Optional;
 
 /** The checks of statements about publications, for a role that is no superuser. */
-final class PublicationRequirements {
+public final class PublicationRequirements {
   private final DdlContext context;
 
   PublicationRequirements(DdlContext context) {
     this.context = context;
   }
 
-  void check(PublicationChange change) {
+  public void check(PublicationChange change) {
     switch (change) {
       case PublicationChange.Create it -> {
         context.requireOnDatabase("create");

@@ -28,7 +28,7 @@ import org.apache.calcite.sql.SqlIdentifier;
  * They cover the objects that a statement names as its target. A name that means nothing passes, so
  * that the statement can report it or honor IF EXISTS.
  */
-final class Requirements {
+public final class Requirements {
   private final DdlContext context;
   private final CatalogSnapshot catalog;
   private final Rights rights;
@@ -43,15 +43,15 @@ final class Requirements {
     return name.names.getLast();
   }
 
-  RoleRequirements roles() {
+  public RoleRequirements roles() {
     return new RoleRequirements(context);
   }
 
-  PublicationRequirements publications() {
+  public PublicationRequirements publications() {
     return new PublicationRequirements(context);
   }
 
-  void superuser(String action) {
+  public void superuser(String action) {
     if (!rights.isUnrestricted()) {
       throw refusal("must be superuser to " + action);
     }
@@ -59,7 +59,7 @@ final class Requirements {
 
   // ---- rows
 
-  void lock(Utility.LockTable lock) {
+  public void lock(Utility.LockTable lock) {
     for (SqlIdentifier name : lock.tables()) {
       if (context.findRelation(name).orElse(null) instanceof TableDescriptor table) {
         Authorizer.checkLock(rights, lock, table);
@@ -67,7 +67,7 @@ final class Requirements {
     }
   }
 
-  void truncate(Ddl.Truncate truncate) {
+  public void truncate(Ddl.Truncate truncate) {
     // Truncation checks the TRUNCATE privilege while it follows CASCADE.
     for (TableDescriptor table : Truncation.tables(truncate, context)) {
       if (truncate.restartIdentity()) {
@@ -78,7 +78,7 @@ final class Requirements {
 
   // ---- CREATE
 
-  void create(SqlIdentifier name, boolean temporary) {
+  public void create(SqlIdentifier name, boolean temporary) {
     if (temporary) {
       context.requireOnDatabase("temporary");
     } else {
@@ -86,20 +86,20 @@ final class Requirements {
     }
   }
 
-  void createIndex(SqlIdentifier table) {
+  public void createIndex(SqlIdentifier table) {
     ownRelation(table);
     context.findRelation(table).ifPresent(found -> createIn(schemaOf(found), rights));
   }
 
-  void useLanguage(String language) {
+  public void useLanguage(String language) {
     context.requireLanguage(language);
   }
 
-  void createInDatabase() {
+  public void createInDatabase() {
     context.requireOnDatabase("create");
   }
 
-  void createDatabase() {
+  public void createDatabase() {
     manageDatabases("create database");
   }
 
@@ -125,7 +125,7 @@ final class Requirements {
 
   // ---- ownership
 
-  void ownRelation(SqlIdentifier name) {
+  public void ownRelation(SqlIdentifier name) {
     context.findRelation(name).ifPresent(context::requireOwner);
   }
 
@@ -159,7 +159,7 @@ final class Requirements {
   }
 
   /** DROP TRIGGER IF EXISTS of a trigger that is not there takes no right. */
-  void defineTrigger(TriggerChange change) {
+  public void defineTrigger(TriggerChange change) {
     if (!(context.findRelation(change.table()).orElse(null) instanceof TableDescriptor table)) {
       return;
     }
@@ -174,7 +174,7 @@ final class Requirements {
     }
   }
 
-  void reindex(Ddl.Reindex reindex) {
+  public void reindex(Ddl.Reindex reindex) {
     SqlIdentifier name = reindex.name();
     if (name == null) {
       context.requireOwner("database", context.database().name(), context.database().owner());
@@ -190,10 +190,9 @@ final class Requirements {
 
   // ---- ALTER
 
-  void alter(Ddl.Alter alter) {
+  public void alter(Ddl.Alter alter) {
     SqlIdentifier name = alter.name();
-    if (alter.actions().stream()
-        .anyMatch(it -> it instanceof AlterAction.SplitAt || it instanceof AlterAction.Unsplit)) {
+    if (alter.splits()) {
       superuser("split a table");
     }
     Runnable check =
@@ -216,7 +215,7 @@ final class Requirements {
     check.run();
   }
 
-  void configureZone(Ddl.ConfigureZone zone) {
+  public void configureZone(Ddl.ConfigureZone zone) {
     switch (zone.target()) {
       case RANGE -> superuser("configure the default zone");
       case DATABASE -> ownDatabase(zone.name());
@@ -277,7 +276,7 @@ final class Requirements {
 
   // ---- DROP
 
-  void drop(Ddl.Drop drop) {
+  public void drop(Ddl.Drop drop) {
     for (SqlIdentifier name : drop.names()) {
       Runnable check =
           switch (drop.kind()) {
@@ -301,7 +300,7 @@ final class Requirements {
 
   // ---- types and comments
 
-  void defineType(TypeChange change) {
+  public void defineType(TypeChange change) {
     switch (change) {
       case TypeChange.CreateEnum it -> create(it.name(), false);
       case TypeChange.CreateComposite it -> create(it.name(), false);
@@ -359,7 +358,7 @@ final class Requirements {
             context.requireOwner("collation", it.defined().name(), it.owner(context.catalog())));
   }
 
-  void comment(Ddl.Comment comment) {
+  public void comment(Ddl.Comment comment) {
     SqlIdentifier name = comment.name();
     switch (comment.objectKind()) {
       case "table", "view", "materialized view", "sequence" -> ownRelation(name);
@@ -384,7 +383,7 @@ final class Requirements {
   // ---- privileges and settings
 
   /** {@link GrantOptions} decides the rest. A temporary schema is nobody's to share. */
-  void grant(Ddl.Grant grant) {
+  public void grant(Ddl.Grant grant) {
     if (grant.objectKind().equals("schema")) {
       for (SqlIdentifier name : grant.objects()) {
         schema(name)
@@ -397,7 +396,7 @@ final class Requirements {
     }
   }
 
-  void alterSettings(Ddl.AlterSettings alter) {
+  public void alterSettings(Ddl.AlterSettings alter) {
     SqlIdentifier role = alter.role();
     if (role == null) {
       ownDatabase(Objects.requireNonNull(alter.database()));

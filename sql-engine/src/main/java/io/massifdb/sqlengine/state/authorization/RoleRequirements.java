@@ -15,7 +15,7 @@ import org.apache.calcite.sql.SqlIdentifier;
  * The checks of statements about roles, for a role that is no superuser. Even with CREATEROLE it
  * may not make, change or join a superuser.
  */
-final class RoleRequirements {
+public final class RoleRequirements {
   private final DdlContext context;
   private final Rights rights;
 
@@ -24,7 +24,7 @@ final class RoleRequirements {
     this.rights = context.rights();
   }
 
-  void create(SqlIdentifier name, RoleOptions options) {
+  public void create(SqlIdentifier name, RoleOptions options) {
     manage("create role");
     takeName(name);
     if (Boolean.TRUE.equals(options.replication())) {
@@ -67,7 +67,7 @@ final class RoleRequirements {
     }
   }
 
-  void alter(Ddl.AlterRole alter) {
+  public void alter(Ddl.AlterRole alter) {
     alterSettings(alter.name());
     if (alter.options().replication() != null) {
       throw refusal("must be superuser to alter replication roles or change replication attribute");
@@ -118,7 +118,7 @@ final class RoleRequirements {
     }
   }
 
-  void administer(List<SqlIdentifier> roles) {
+  public void administer(List<SqlIdentifier> roles) {
     for (SqlIdentifier name : roles) {
       RoleDescriptor role = context.role(name.names.getLast());
       if (!rights.mayCreateRoles() && !rights.administers(role)) {
@@ -128,11 +128,11 @@ final class RoleRequirements {
     }
   }
 
-  void memberOf(List<SqlIdentifier> roles) {
+  public void memberOf(List<SqlIdentifier> roles) {
     roles.forEach(role -> context.requireMember(context.roleName(role)));
   }
 
-  void owned(Ddl.Owned owned) {
+  public void owned(Ddl.Owned owned) {
     SqlIdentifier newOwner = owned.newOwner();
     owned.roles().forEach(role -> privilegesOf(role, newOwner == null ? "drop" : "reassign"));
     if (newOwner != null) {

@@ -6,7 +6,7 @@ import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
-import io.massifdb.ddl.statement.DdlStatements;
+import io.massifdb.ddl.database.Databases;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.ignored.Ignored;
@@ -27,7 +27,7 @@ public final class DefaultSettings {
   public static SchemaChange alter(Ddl.AlterSettings statement, DdlContext context) {
     String name = statement.name();
     if (name == null) {
-      return DdlStatements.alterSettings(statement, null, null, context);
+      return Databases.set(statement, null, null, context);
     }
     SettingDefinition definition = SettingDefinition.find(name);
     if (definition == null && !name.contains(".")) {
@@ -48,8 +48,7 @@ public final class DefaultSettings {
       return SchemaChange.of(context.catalog())
           .with(new SchemaChange.Notice("01000", message, kind.reason()));
     }
-    return DdlStatements.alterSettings(
-        statement, definition == null ? name : definition.name(), value, context);
+    return Databases.set(statement, definition == null ? name : definition.name(), value, context);
   }
 
   /** By name, for a session that begins. */

@@ -93,7 +93,6 @@ public final class CallCommand {
       }
       write(columns, (RecordValue) result.orElse(null), arguments.formats(), evaluation);
     }
-    results.commandComplete("CALL");
     if (!transaction.nesting().isNested() && transaction.inBlock()) {
       transaction.seen();
     }

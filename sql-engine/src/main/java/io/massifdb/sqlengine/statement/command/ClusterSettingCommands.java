@@ -94,13 +94,6 @@ public final class ClusterSettingCommands {
         setting.description());
   }
 
-  public void run(ClusterSettingStatement statement, boolean describeRows) {
-    switch (statement) {
-      case ClusterSettingStatement.Set(String name, String value) -> set(name, value);
-      case ClusterSettingStatement.Show show -> show(show, describeRows);
-    }
-  }
-
   /** A plain SET takes any name with a dot, so a forgotten CLUSTER SETTING is no error. */
   public void warnIfNamed(String variable) {
     if (variable.contains(".")
@@ -112,11 +105,12 @@ public final class ClusterSettingCommands {
     }
   }
 
-  private void set(String name, @Nullable String value) {
-    String command = value == null ? "RESET CLUSTER SETTING" : "SET CLUSTER SETTING";
+  public void set(ClusterSettingStatement.Set set) {
+    String name = set.name();
+    String value = set.value();
     if (transaction.inBlock() || transaction.nesting().isNested()) {
       throw new SqlException(
-          SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
+          SqlState.ACTIVE_SQL_TRANSACTION, set.tag() + " cannot run inside a transaction block");
     }
     if (name.equals(VERSION)) {
       setVersion(value);
@@ -125,7 +119,6 @@ public final class ClusterSettingCommands {
     } else {
       storedSettings.set(name, value);
     }
-    results.commandComplete(command);
   }
 
   private void setVersion(@Nullable String value) {
@@ -143,7 +136,7 @@ public final class ClusterSettingCommands {
         null);
   }
 
-  private void show(ClusterSettingStatement.Show show, boolean describeRows) {
+  public void show(ClusterSettingStatement.Show show, boolean describeRows) {
     String name = show.name();
     if (name != null && !name.equals(VERSION)) {
       var _ = storedSettings.named(name);
@@ -162,6 +155,5 @@ public final class ClusterSettingCommands {
         rows.row(row.value());
       }
     }
-    results.commandComplete("SHOW");
   }
 }

@@ -36,7 +36,6 @@ public final class MaintenanceCommands {
   public void analyze(Utility.Analyze analyze) {
     transaction.ensure();
     analyses.get().run(analyze, results);
-    results.commandComplete(analyze.vacuum() ? "VACUUM" : "ANALYZE");
   }
 
   public void checkTable(Utility.CheckTable statement, boolean describeRows) {
@@ -45,13 +44,11 @@ public final class MaintenanceCommands {
     rows.describe(CheckTableCommand.columns(), describeRows);
     results.release(); // there may be more problems than fit in memory
     command.run(rows::row);
-    results.commandComplete("CHECK TABLE");
   }
 
   public void upkeep(Utility.Upkeep upkeep) {
     if (!upkeep.tables().isEmpty()) {
       UpkeepTargets.check(upkeep, contexts.current());
     }
-    results.commandComplete(upkeep.command());
   }
 }

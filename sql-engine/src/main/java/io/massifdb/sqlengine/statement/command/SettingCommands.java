@@ -68,7 +68,6 @@ public final class SettingCommands {
         }
       }
     }
-    results.commandComplete("SET");
   }
 
   private void setUser(Utility.SetVariable set) {
@@ -90,7 +89,6 @@ public final class SettingCommands {
     } else {
       settings.set(name, null, false);
     }
-    results.commandComplete("RESET");
   }
 
   public void show(String name, boolean describeRows) {
@@ -100,7 +98,6 @@ public final class SettingCommands {
       for (SettingDefinition definition : SettingDefinition.all()) {
         rows.row(definition.name(), settings.show(definition.name()), definition.description());
       }
-      results.commandComplete("SHOW");
       return;
     }
 
@@ -108,7 +105,6 @@ public final class SettingCommands {
     String value = settings.show(name);
     rows.describe(columns(name), describeRows);
     rows.row(value);
-    results.commandComplete("SHOW");
   }
 
   /** The columns of SHOW. */

@@ -60,7 +60,6 @@ public final class TransactionCommands {
       transaction.beginBlock(statement.modes());
       readPast(asOf);
     }
-    results.commandComplete(statement.started() ? "START TRANSACTION" : "BEGIN");
   }
 
   private void readPast(@Nullable AsOf asOf) {
@@ -97,19 +96,16 @@ public final class TransactionCommands {
   public void savepoint(String name) {
     requireBlock("SAVEPOINT");
     transaction.savepoints().create(name);
-    results.commandComplete("SAVEPOINT");
   }
 
   public void release(String name) {
     requireBlock("RELEASE SAVEPOINT");
     transaction.savepoints().release(name);
-    results.commandComplete("RELEASE");
   }
 
   public void rollbackTo(String name) {
     requireBlock("ROLLBACK TO SAVEPOINT");
     transaction.savepoints().rollbackTo(name);
-    results.commandComplete("ROLLBACK");
   }
 
   public void setTransaction(Utility.SetTransaction set, @Nullable AsOf asOf) {
@@ -138,7 +134,6 @@ public final class TransactionCommands {
     if (snapshot != null) {
       snapshots.importSnapshot(snapshot);
     }
-    results.commandComplete("SET");
   }
 
   public void setConstraints(List<SqlIdentifier> names, boolean deferred) {
@@ -147,13 +142,11 @@ public final class TransactionCommands {
     } else {
       results.notice("WARNING", "25P01", "SET CONSTRAINTS can only be used in transaction blocks");
     }
-    results.commandComplete("SET CONSTRAINTS");
   }
 
   public void lockTable(Utility.LockTable lock) {
     requireBlock("LOCK TABLE");
     tableLocks.take(lock);
-    results.commandComplete("LOCK TABLE");
   }
 
   private void requireBlock(String command) {

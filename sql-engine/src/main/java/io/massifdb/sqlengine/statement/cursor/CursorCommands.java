@@ -20,7 +20,6 @@ import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
-import io.massifdb.sqlengine.statement.prepared.StatementDescriber;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -28,6 +27,7 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** DECLARE, FETCH, MOVE and CLOSE, and the reading of cursors WITH HOLD before a commit. */
@@ -38,7 +38,6 @@ public final class CursorCommands {
   private final SessionTransaction transaction;
   private final Portals portals;
   private final StatementPreparer preparer;
-  private final StatementDescriber describer;
   private final PlanExecutor executor;
   private final SessionMemory memory;
 
@@ -50,7 +49,6 @@ public final class CursorCommands {
       SessionTransaction transaction,
       Portals portals,
       StatementPreparer preparer,
-      StatementDescriber describer,
       PlanExecutor executor) {
     this.spill = spill;
     this.clock = clock;
@@ -58,12 +56,12 @@ public final class CursorCommands {
     this.transaction = transaction;
     this.portals = portals;
     this.preparer = preparer;
-    this.describer = describer;
     this.executor = executor;
     this.memory = new SessionMemory(memoryPool, () -> executor.memoryBudget().limitBytes());
   }
 
-  public void declare(Utility.DeclareCursor cursor, Arguments arguments) {
+  public void declare(Utility.DeclareCursor cursor, ParsedStatement parsed, Arguments arguments) {
+    arguments.requireFor(parsed);
     if (!transaction.inBlock() && !cursor.hold()) {
       throw new SqlException(
           SqlState.NO_ACTIVE_SQL_TRANSACTION,
@@ -82,7 +80,6 @@ public final class CursorCommands {
             .createdAt(clock.wallMillis() * 1000);
     portal.keep(cursorRows(portal, cursor.scroll()));
     portals.put(cursor.name(), portal);
-    results.commandComplete("DECLARE CURSOR");
   }
 
   public void fetch(Utility.Fetch fetch, Arguments arguments, boolean describeRows) {
@@ -101,7 +98,7 @@ public final class CursorCommands {
     if (fetch.move()) {
       long moved = rows.fetch(fetch.direction(), fetch.count(), null);
       transaction.seen();
-      results.commandComplete("MOVE " + moved);
+      results.commandComplete(fetch.tag() + " " + moved);
       return;
     }
     List<Column> columns = columns(portal);
@@ -126,7 +123,7 @@ public final class CursorCommands {
             });
     send(pending, encoder);
     transaction.seen();
-    results.commandComplete("FETCH " + fetched);
+    results.commandComplete(fetch.tag() + " " + fetched);
   }
 
   private static void send(BatchBuilder pending, ResultEncoder encoder) {
@@ -142,13 +139,11 @@ public final class CursorCommands {
   public void close(@Nullable String name) {
     if (name == null) {
       portals.closeAll();
-      results.commandComplete("CLOSE CURSOR ALL");
     } else {
       if (portals.find(name) == null) {
         throw Portals.noCursor(name);
       }
       portals.close(name);
-      results.commandComplete("CLOSE CURSOR");
     }
   }
 
@@ -174,6 +169,17 @@ public final class CursorCommands {
     return rows;
   }
 
+  /// Returns the columns of FETCH for a Describe message; none if there is no such cursor.
+  public List<Column> columns(
+      Utility.Fetch fetch, Function<PreparedStatement, List<Column>> ofStatement) {
+    Portal portal = portals.find(fetch.cursor());
+    if (portal == null || fetch.move()) {
+      return List.of();
+    }
+    List<Column> known = portal.knownColumns();
+    return known != null ? known : ofStatement.apply(portal.statement());
+  }
+
   List<Column> columns(Portal portal) {
     List<Column> known = portal.knownColumns();
     return known != null
@@ -188,7 +194,7 @@ public final class CursorCommands {
     CursorRows rows = rows(portal);
     if (portal.heldColumns() == null) {
       List<Column> known = portal.knownColumns();
-      portal.holdColumns(known != null ? known : describer.columns(portal.statement()));
+      portal.holdColumns(known != null ? known : preparer.columns(portal.statement()));
     }
     rows.hold();
   }

@@ -21,11 +21,10 @@ final class ConcurrentChanges {
   /// @param fences whether older nodes may run, whose jobs know only indexes on plain columns
   static boolean isPossible(
       Statement statement, CatalogSnapshot before, SchemaChange change, boolean fences) {
-    if (!DdlModes.saysConcurrently(statement)
-        || (fences
-            && (statement instanceof Ddl.Reindex
-                || !ChangedTables.incompatible(before, change.catalog()).isEmpty()
-                || indexesExpressions(change)))) {
+    if (fences
+        && (statement instanceof Ddl.Reindex
+            || !ChangedTables.incompatible(before, change.catalog()).isEmpty()
+            || indexesExpressions(change))) {
       return false;
     }
     return statement instanceof Ddl.Alter
@@ -44,7 +43,11 @@ final class ConcurrentChanges {
 
   /// The change as it will be made. The client is told where CONCURRENTLY has no effect.
   static SchemaChange adapted(
-      Statement statement, boolean concurrent, SchemaChange change, DdlContext context) {
+      Statement statement,
+      boolean asked,
+      boolean concurrent,
+      SchemaChange change,
+      DdlContext context) {
     if (concurrent && statement instanceof Ddl.Alter alter) {
       return change.then(
           SchemaChange.of(
@@ -56,7 +59,7 @@ final class ConcurrentChanges {
           ? IndexStates.rebuiltBeside(context.catalog(), change, context.newId())
           : change;
     }
-    return DdlModes.saysConcurrently(statement)
+    return asked
         ? change.with(
             new SchemaChange.Notice(
                 "00000",

@@ -5,6 +5,7 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.execution.InternalExecutor;
+import io.massifdb.sqlengine.state.authorization.AccessRule;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlValues;
@@ -70,9 +71,9 @@ public final class DdlContexts {
   /**
    * Throws 42501 unless the user may run the statement. The planner does not see such statements.
    */
-  public void authorize(Statement statement) {
+  public void authorize(Statement statement, AccessRule rule) {
     Authorizer.check(
-        statement,
+        rule,
         () -> {
           transaction.ensure();
           CatalogSnapshot today = session.user().rights().catalog();

@@ -23,11 +23,13 @@ import io.massifdb.ddl.lease.ChangedTables;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockRequest;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
 import io.massifdb.sqlengine.transaction.TransactionSchema;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +46,8 @@ import org.jspecify.annotations.Nullable;
 final class DdlLocks {
   private static final LockName ROLES = LockName.name(0, "");
 
-  private final Statement statement;
+  private final Ddl statement;
+  private final DdlHandler handler;
   private final DdlContext context;
   private final TransactionSchema schema;
   private final CatalogSnapshot committed;
@@ -54,18 +57,24 @@ final class DdlLocks {
   private final Set<LockRequest> others = new LinkedHashSet<>();
   private final CatalogReads writes = new CatalogReads();
 
-  DdlLocks(Statement statement, boolean concurrent, DdlContext context, TransactionSchema schema) {
+  DdlLocks(
+      Ddl statement,
+      DdlHandler handler,
+      boolean concurrent,
+      DdlContext context,
+      TransactionSchema schema) {
     this.statement = statement;
+    this.handler = handler;
     this.context = context;
     this.schema = schema;
     this.committed = schema.committed();
     this.concurrent = concurrent;
-    this.mode = DdlModes.of(statement, concurrent);
+    this.mode = concurrent ? LockMode.SHARE_UPDATE_EXCLUSIVE : handler.lockMode;
   }
 
   /// Only an owner's statement queues, since even a waiting request keeps others out.
   DdlLocks named() {
-    for (SqlIdentifier name : DdlModes.targets(statement)) {
+    for (SqlIdentifier name : handler.targets) {
       context
           .findRelation(name)
           .or(() -> context.findIndex(name).map(DdlContext.FoundIndex::table))
@@ -97,11 +106,11 @@ final class DdlLocks {
         changing(each, after);
       }
     }
-    if (addsMembers()) {
+    if (handler.addsMembers) {
       others.add(ROLES.in(LockMode.EXCLUSIVE));
     }
     ColumnBackfill.tables(change).forEach(id -> add(id, LockMode.ACCESS_EXCLUSIVE));
-    if (fences || !(DdlModes.onlyValidates(statement) || detachesConcurrently())) {
+    if (fences || !(onlyValidates(statement) || detachesConcurrently())) {
       change.checks().forEach(it -> addTree(it.tableId(), LockMode.SHARE));
     }
     if (fences) {
@@ -110,15 +119,10 @@ final class DdlLocks {
     return this;
   }
 
-  /// Two grants among four roles can close a circle.
-  private boolean addsMembers() {
-    return switch (statement) {
-      case Ddl.GrantRole _ -> true;
-      case Ddl.CreateRole it -> !it.options().memberOf().isEmpty();
-      case Ddl.AlterRole it -> !it.options().members().isEmpty();
-
-      default -> false;
-    };
+  /// Whether the statement only validates constraints, which all writers keep already.
+  static boolean onlyValidates(Statement statement) {
+    return statement instanceof Ddl.Alter it
+        && Each.all(it.actions(), Ddl.AlterAction.ValidateConstraint.class::isInstance);
   }
 
   private void changing(DescriptorChange change, CatalogSnapshot after) {
@@ -213,7 +217,8 @@ final class DdlLocks {
       case TableDescriptor it ->
           ChangedTables.hasSameRows(it, (TableDescriptor) now) ? mode : LockMode.ACCESS_EXCLUSIVE;
       // Other DDL copies a type into its columns, and must not miss a new label.
-      case TypeDescriptor _ when DdlModes.addsLabel(statement) -> LockMode.ACCESS_EXCLUSIVE;
+      case TypeDescriptor _ when statement instanceof Ddl.DefineType(TypeChange.AddLabel _) ->
+          LockMode.ACCESS_EXCLUSIVE;
       case Relation _ -> mode;
       case DatabaseDescriptor it ->
           concernsOtherDdl(it, (DatabaseDescriptor) now) ? LockMode.ACCESS_EXCLUSIVE : null;

@@ -260,7 +260,7 @@ public final class DdlRows {
    */
   private boolean isKeptByWriters(
       Statement statement, SchemaChange.NewCheck check, CatalogSnapshot before) {
-    return DdlModes.onlyValidates(statement)
+    return DdlLocks.onlyValidates(statement)
         && transaction
             .schema()
             .committed()

@@ -9,10 +9,11 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.Definitions;
+import io.massifdb.ddl.grant.DefaultGrants;
+import io.massifdb.ddl.grant.OwnerGrants;
 import io.massifdb.ddl.index.IndexIds;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.ddl.publication.ReplicatedTables;
-import io.massifdb.ddl.statement.DdlStatements;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.ddl.table.Truncation;
@@ -20,6 +21,7 @@ import io.massifdb.ddl.type.DroppedFields;
 import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.pgwire.ResultSink;
@@ -43,7 +45,6 @@ import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
-import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -116,38 +117,43 @@ public final class DdlRunner {
     this.largeObjects = largeObjects;
   }
 
-  public void run(ParsedStatement parsed, Arguments arguments) {
+  public DdlHandler handler(Ddl statement) {
+    return dispatcher.handler(statement);
+  }
+
+  public void run(Ddl statement, ParsedStatement parsed, Arguments arguments) {
     arguments.requireFor(parsed);
     transaction.ensure();
     rowsWritten = -1;
     if (transaction.isReadOnly()) {
       throw new SqlException(
           SqlState.READ_ONLY_SQL_TRANSACTION,
-          "cannot execute " + parsed.statement().tag() + " in a read-only transaction");
+          "cannot execute " + statement.tag() + " in a read-only transaction");
     }
-    switch (parsed.statement()) {
+    switch (statement) {
       case Ddl.Truncate truncate -> truncateWithTriggers(truncate);
-      case Ddl.Alter alter when isSplit(alter) -> split(alter);
-      case Statement statement ->
+      case Ddl.Alter alter when alter.splits() -> split(alter);
+      default ->
           transaction
               .schema()
               .runDdl(() -> changeCatalog(statement, isAlone(statement), parsed.sql(), arguments));
     }
     results.commandComplete(
-        parsed.statement() instanceof Ddl.CreateTableAs && rowsWritten >= 0
+        statement instanceof Ddl.CreateTableAs && rowsWritten >= 0
             ? "SELECT " + rowsWritten
-            : parsed.statement().tag());
+            : statement.tag());
   }
 
   private void changeCatalog(
-      Statement statement, boolean onlyStatement, String sql, Arguments arguments) {
+      Ddl statement, boolean onlyStatement, String sql, Arguments arguments) {
     CatalogSnapshot before = withDefinitionsResolved();
     session.user().requireRole(before);
     DdlContext context = contexts.of(before);
-    Authorizer.check(statement, () -> context);
-    boolean concurrently = onlyStatement && DdlModes.saysConcurrently(statement);
+    DdlHandler handler = handler(statement);
+    Authorizer.check(handler.rule, () -> context);
+    boolean concurrently = onlyStatement && handler.concurrently;
     Runnable lockNamed = () -> locks(statement, concurrently, context).named().take();
-    SchemaChange change = orAfterWaiting(() -> compute(statement, arguments, context), lockNamed);
+    SchemaChange change = orAfterWaiting(() -> compute(handler, arguments, context), lockNamed);
     if (RowRewrite.hasCompany(change, before)) {
       lockNamed.run();
       turnKeysIntoIndexes(statement, change, context);
@@ -177,13 +183,13 @@ public final class DdlRunner {
         onlyStatement && fields.conversions().isEmpty(),
         sql);
     for (String conversion : fields.conversions()) {
-      changeCatalog(SqlParser.parseOne(conversion).statement(), false, sql, arguments);
+      changeCatalog((Ddl) SqlParser.parseOne(conversion).statement(), false, sql, arguments);
     }
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
   }
 
   /** The statement then runs as a whole, and moves the rows under the key that it builds. */
-  private void turnKeysIntoIndexes(Statement statement, SchemaChange wanted, DdlContext context) {
+  private void turnKeysIntoIndexes(Ddl statement, SchemaChange wanted, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     SchemaChange change =
         PartitionUpkeep.settled(KeyChange.asIndexes(wanted, context), statement, context);
@@ -201,15 +207,15 @@ public final class DdlRunner {
         false);
   }
 
-  private DdlLocks locks(Statement statement, boolean concurrent, DdlContext context) {
-    return new DdlLocks(statement, concurrent, context, transaction.schema());
+  private DdlLocks locks(Ddl statement, boolean concurrent, DdlContext context) {
+    return new DdlLocks(statement, handler(statement), concurrent, context, transaction.schema());
   }
 
-  private SchemaChange compute(Statement statement, Arguments arguments, DdlContext context) {
-    SchemaChange change =
-        DdlStatements.withDefaultGrants(
-            Definitions.settled(dispatcher.change(statement, arguments, context), context),
-            context);
+  private SchemaChange compute(DdlHandler handler, Arguments arguments, DdlContext context) {
+    SchemaChange change = Definitions.settled(handler.change.apply(context, arguments), context);
+    // New owners take over grants, and new objects get their default grants.
+    CatalogSnapshot handedOver = OwnerGrants.handedOver(context.catalog(), change.catalog());
+    change = change.then(SchemaChange.of(DefaultGrants.applied(context, handedOver)));
     TypeUsage.requireForNewUses(change.catalog(), context);
     return KeyChange.settled(change, context.catalog());
   }
@@ -230,8 +236,7 @@ public final class DdlRunner {
     }
   }
 
-  private SchemaChange withConsequences(
-      Statement statement, SchemaChange computed, DdlContext context) {
+  private SchemaChange withConsequences(Ddl statement, SchemaChange computed, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     SchemaChange change =
         TableRowTypes.settled(computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
@@ -259,15 +264,18 @@ public final class DdlRunner {
   }
 
   private void apply(
-      Statement statement, SchemaChange computed, DdlContext context, boolean alone, String sql) {
+      Ddl statement, SchemaChange computed, DdlContext context, boolean alone, String sql) {
     CatalogSnapshot before = context.catalog();
     boolean fences = catalogStore.needsFences();
+    boolean asked = handler(statement).concurrently;
     boolean concurrent =
         alone
+            && asked
             && ConcurrentChanges.isPossible(statement, before, computed, fences)
             && (!(statement instanceof Ddl.Alter)
                 || settings.isActive(FormatFeature.PENDING_DETACH));
-    SchemaChange change = ConcurrentChanges.adapted(statement, concurrent, computed, context);
+    SchemaChange change =
+        ConcurrentChanges.adapted(statement, asked, concurrent, computed, context);
     List<TableDescriptor> moving = rows.moving(statement, change, before);
     boolean mayRunJobs =
         concurrent
@@ -343,7 +351,7 @@ public final class DdlRunner {
    * The transaction does one thing: if a job for that fails after the commit, nothing is left of
    * it.
    */
-  private boolean isAlone(Statement statement) {
+  private boolean isAlone(Ddl statement) {
     return attempts.isAlone()
         && !(statement instanceof Ddl.Alter alter
             && (alter.actions().size() > 1
@@ -355,7 +363,7 @@ public final class DdlRunner {
     transaction
         .schema()
         .runDdl(() -> {
-          contexts.authorize(statement);
+          contexts.authorize(statement, handler(statement).rule);
           DdlContext context = contexts.of(transaction.catalog());
           tables.clear();
           tables.addAll(
@@ -372,32 +380,20 @@ public final class DdlRunner {
   private void truncate(Ddl.Truncate statement) {
     CatalogSnapshot before = transaction.catalog();
     DdlContext context = contexts.of(before);
-    Authorizer.check(statement, () -> context);
-    CatalogSnapshot after = before;
-    List<Long> emptied = new ArrayList<>();
-    for (TableDescriptor table : Truncation.tables(statement, context)) {
-      emptied.add(table.id());
-      after = after.with(Truncation.emptied(after.table(table.id()).orElseThrow()));
-      if (statement.restartIdentity()) {
-        after = Truncation.restarted(table.id(), after, context.newId());
-      }
-    }
-    after = IndexIds.madeUnique(before, SchemaChange.of(after), context.newId()).catalog();
+    DdlHandler handler = handler(statement);
+    Authorizer.check(handler.rule, () -> context);
+    List<Long> emptied = Each.map(Truncation.tables(statement, context), TableDescriptor::id);
+    SchemaChange change = handler.change.apply(context, Arguments.NONE);
+    CatalogSnapshot after = IndexIds.madeUnique(before, change, context.newId()).catalog();
     executor.triggers().requireIdle("TRUNCATE", before, after);
     locks(statement, false, context).changing(SchemaChange.of(after), false).take();
     transaction.change(after, List.of(new SchemaWork.RemoveStatistics(emptied)));
     journal.truncated(emptied);
   }
 
-  private static boolean isSplit(Ddl.Alter alter) {
-    return alter.actions().stream()
-        .anyMatch(
-            it -> it instanceof Ddl.AlterAction.SplitAt || it instanceof Ddl.AlterAction.Unsplit);
-  }
-
   private void split(Ddl.Alter alter) {
     SplitPoints points = new SplitPoints(session.searchPath(), executor);
-    contexts.authorize(alter);
+    contexts.authorize(alter, handler(alter).rule);
     if (alter.kind() == Ddl.ObjectKind.INDEX) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,

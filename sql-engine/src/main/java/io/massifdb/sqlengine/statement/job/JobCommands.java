@@ -12,6 +12,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.pgwire.ResultSink;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
@@ -51,6 +52,10 @@ public final class JobCommands {
     this.executor = executor;
   }
 
+  public List<Column> columns(JobStatement statement) {
+    return backups.columns(statement);
+  }
+
   public void run(
       JobStatement statement, ParsedStatement parsed, Arguments bound, boolean describeRows) {
     bound.requireFor(parsed);
@@ -75,7 +80,7 @@ public final class JobCommands {
     } catch (ArchiveException e) {
       throw ArchiveErrors.toSql(e);
     }
-    rows.complete(statement.isShow() ? "SHOW" : statement.command());
+    rows.complete(statement.tag());
   }
 
   /**

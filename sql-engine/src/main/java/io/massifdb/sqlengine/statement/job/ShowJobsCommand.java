@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.statement.job;
 
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.cluster.job.Jobs;
-import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
@@ -15,16 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** SHOW JOBS: lists the jobs that the user may see. */
 public final class ShowJobsCommand {
-
   private final Jobs jobs;
-  private final ResultSink results;
   private final TextRows rows;
   private final SessionUser user;
 
-  public ShowJobsCommand(Jobs jobs, ResultSink results, TextRows rows, SessionUser user) {
-
+  public ShowJobsCommand(Jobs jobs, TextRows rows, SessionUser user) {
     this.jobs = jobs;
-    this.results = results;
     this.rows = rows;
     this.user = user;
   }
@@ -62,7 +57,6 @@ public final class ShowJobsCommand {
           Objects.toString(job.error(), ""),
           Objects.toString(job.fraction(), ""));
     }
-    results.commandComplete("SHOW");
   }
 
   private static String time(@Nullable Long micros) {

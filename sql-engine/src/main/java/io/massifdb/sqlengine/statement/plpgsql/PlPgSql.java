@@ -68,7 +68,6 @@ public final class PlPgSql implements Language {
         runtime.transaction().nesting().isNested()
             ? call.get()
             : runtime.notices().<@Nullable Datum>atOnceDuring(call);
-    runtime.results().commandComplete("DO");
     if (!runtime.transaction().nesting().isNested() && runtime.transaction().inBlock()) {
       runtime.transaction().seen();
     }

@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.TransactionOpener;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.plan.SessionPlans;
@@ -22,6 +23,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Parses and plans a statement for later, and so finds the types of its parameters. */
@@ -86,17 +88,6 @@ public final class StatementPreparer {
   }
 
   public PreparedStatement prepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
-    if (parsed.statement() instanceof Utility.Call call) {
-      ParsedStatement query = CallCommand.query(call, parsed);
-      List<SqlType> types =
-          opener
-              .withoutBeginning(() -> {
-                opener.begin(query);
-                return plans.ofTree(query, given);
-              })
-              .parameterTypes();
-      return new PreparedStatement(parsed.sql(), parsed, given, types);
-    }
     if (!(parsed.statement() instanceof Statement.Planned)) {
       return new PreparedStatement(parsed.sql(), parsed, given, parametersOfCommand(parsed, given));
     }
@@ -109,19 +100,44 @@ public final class StatementPreparer {
         parsed.sql(), parsed, given, plan.parameterTypes(), plan.columns());
   }
 
+  /// Returns the columns of the result of a query or of DML.
+  public List<Column> columns(PreparedStatement statement) {
+    ParsedStatement parsed = Objects.requireNonNull(statement.parsed());
+    opener.begin(parsed);
+    return plans.withoutLocks(() -> plans.of(statement, parsed).columns());
+  }
+
+  /// Plans the query that computes the arguments of a CALL.
+  public PlannedStatement planArguments(
+      Utility.Call call, ParsedStatement parsed, List<@Nullable SqlType> given) {
+    ParsedStatement query = CallCommand.query(call, parsed);
+    opener.begin(query);
+    return plans.ofTree(query, given);
+  }
+
   private List<SqlType> parametersOfCommand(ParsedStatement parsed, List<@Nullable SqlType> given) {
     if (parsed.statement() instanceof JobStatement) {
       return JobArguments.parameterTypes(parsed, given);
     }
-    String query =
-        switch (parsed.statement()) {
-          case Utility.Explain explain when explain.statement() instanceof Statement.Planned ->
-              ExplainText.withoutExplain(parsed.sql());
-          case Utility.DeclareCursor cursor -> cursor.querySql();
-          case Ddl.CreateTableAs create when !create.materializedView() -> create.querySql();
-          default -> null;
-        };
-    return query == null || parsed.parameterCount() == 0
+    if (!(parsed.statement() instanceof Statement.QueryHolder holder)) {
+      return List.of();
+    }
+    return switch (holder) {
+      case Utility.Call it ->
+          opener.withoutBeginning(() -> planArguments(it, parsed, given)).parameterTypes();
+      case Utility.Explain it ->
+          it.statement() instanceof Statement.Planned
+              ? parametersOf(ExplainText.withoutExplain(parsed.sql()), parsed, given)
+              : List.of();
+      case Utility.DeclareCursor it -> parametersOf(it.querySql(), parsed, given);
+      case Ddl.CreateTableAs it ->
+          it.materializedView() ? List.of() : parametersOf(it.querySql(), parsed, given);
+    };
+  }
+
+  private List<SqlType> parametersOf(
+      String query, ParsedStatement holder, List<@Nullable SqlType> given) {
+    return holder.parameterCount() == 0
         ? List.of()
         : prepare(SqlParser.parseOne(query), given).parameterTypes();
   }

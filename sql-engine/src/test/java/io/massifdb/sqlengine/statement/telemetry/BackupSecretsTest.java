@@ -37,8 +37,8 @@ class BackupSecretsTest {
     List<AuditEvent> events = new ArrayList<>();
     SessionAudit audit = new SessionAudit();
     audit.start(events::add, UnaryOperator.identity());
-    audit.run(parsed, false, () -> {});
-    assertThat(events).hasSize(sql.startsWith("SHOW") ? 0 : 1);
+    audit.run(parsed, AuditEvent.Kind.ADMIN, () -> {});
+    assertThat(events).hasSize(1);
     assertThat(events.toString()).doesNotContain("hunter2");
   }
 

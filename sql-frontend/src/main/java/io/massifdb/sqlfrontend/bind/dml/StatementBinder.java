@@ -11,6 +11,8 @@ import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Trees;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -61,7 +63,8 @@ public final class StatementBinder implements Ctes.Steps {
       case Statement.Update update -> UpdateBinder.bind(update, scope.child());
       case Statement.Delete delete -> UpdateBinder.bind(delete, scope.child());
       case Statement.Merge merge -> new MergeBinder(merge, scope.child()).bind();
-      default -> throw new AssertionError("not a statement over rows: " + statement.getClass());
+      case Statement.Query _, Ddl _, Utility _, JobStatement _ ->
+          throw new AssertionError("not a change of rows: " + statement.tag());
     };
   }
 
