@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.system.ReplicationFunctions;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -136,7 +137,7 @@ final class CommandParser {
       return unquoted("\"");
     }
     if (token.isEmpty()
-        || !(Lexer.isWordStart(token.charAt(0)) || Character.isDigit(token.charAt(0)))) {
+        || !(SqlScanner.isWordStart(token.charAt(0)) || Character.isDigit(token.charAt(0)))) {
       throw syntaxError();
     }
     return Lexer.lowerCase(next());

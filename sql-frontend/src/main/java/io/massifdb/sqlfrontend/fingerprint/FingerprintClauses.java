@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.fingerprint;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint.Kind;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint.Literal;
 import io.massifdb.sqlfrontend.fingerprint.FingerprintLexer.TokenList;
+import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Which literals of a statement may become parameters; see {@link FingerprintLexer}. Confined to
 /// one statement.
 final class FingerprintClauses {
+
   /// Words that make expressions be compared with each other: equal constants in two places must
   /// stay equal, so those of the select list stay as they are.
   private static final Set<String> COMPARING =
@@ -137,21 +139,26 @@ final class FingerprintClauses {
     frames[0] = Frame.QUERY;
     StringBuilder text = new StringBuilder(sql.length() + 8);
     List<Literal> literals = new ArrayList<>();
+    // The text is copied in runs, which end at a literal or at a gap that is not one space.
+    int copied = tokens.starts[0];
     for (int i = 0; i < tokens.count; i++) {
-      if (i > 0 && tokens.starts[i] > tokens.ends[i - 1]) {
-        text.append(' ');
+      int start = tokens.starts[i];
+      int gap = i == 0 ? start : tokens.ends[i - 1];
+      if (gap < start && (gap + 1 < start || sql.charAt(gap) != ' ')) {
+        text.append(sql, copied, gap).append(' ');
+        copied = start;
       }
       Literal literal = literal(i);
       if (literal != null) {
         literals.add(literal);
-        text.append('$').append(literals.size());
-      } else {
-        text.append(sql, tokens.starts[i], tokens.ends[i]);
+        text.append(sql, copied, start).append('$').append(literals.size());
+        copied = tokens.ends[i];
       }
       if (!follow(i)) {
         return null;
       }
     }
+    text.append(sql, copied, tokens.ends[tokens.count - 1]);
     return literals.isEmpty() ? null : new Fingerprint(text.toString(), literals);
   }
 
@@ -159,33 +166,25 @@ final class FingerprintClauses {
 
   /// False when the parentheses do not fit, or a SELECT makes a table.
   private boolean follow(int i) {
-    switch (tokens.kinds[i]) {
-      case FingerprintLexer.OPEN -> open(i);
-      case FingerprintLexer.CLOSE -> {
-        if (depth == 0) {
-          return false;
-        }
-        depth--;
+    String word = tokens.words[i];
+    if (word != null) {
+      if (clauses[depth] == Clause.SELECT_LIST && word.equals("into")) {
+        return false;
       }
-      case FingerprintLexer.WORD -> {
-        if (clauses[depth] == Clause.SELECT_LIST && "into".equals(wordAt(i))) {
-          return false;
-        }
-        word(i);
-      }
-      case FingerprintLexer.OTHER -> {
-        if (sql.charAt(tokens.starts[i]) == '[') {
-          push(Clause.NONE, Frame.EXPRESSION);
-        } else if (sql.charAt(tokens.starts[i]) == ']') {
-          if (depth == 0) {
-            return false;
-          }
-          depth--;
-        }
-      }
+      word(i, word);
+      return true;
+    }
+    switch (first(i)) {
+      case '(' -> open(i);
+      case '[' -> push(Clause.NONE, Frame.EXPRESSION);
+      case ')', ']' -> depth--;
       default -> {}
     }
-    return true;
+    return depth >= 0;
+  }
+
+  private char first(int i) {
+    return sql.charAt(tokens.starts[i]);
   }
 
   private void open(int i) {
@@ -217,11 +216,7 @@ final class FingerprintClauses {
     between[depth] = false;
   }
 
-  private void word(int i) {
-    String word = wordAt(i);
-    if (word == null) {
-      return;
-    }
+  private void word(int i, String word) {
     if (word.equals("between")) {
       between[depth] = true;
       return;
@@ -230,8 +225,7 @@ final class FingerprintClauses {
       return; // EXTRACT(year FROM x) begins no clause
     }
     switch (word) {
-      case "select" -> clauses[depth] = Clause.SELECT_LIST;
-      case "returning" -> clauses[depth] = Clause.SELECT_LIST;
+      case "select", "returning" -> clauses[depth] = Clause.SELECT_LIST;
       case "where" -> clauses[depth] = conflictTarget ? Clause.NONE : Clause.CONDITION;
       case "on" -> clauses[depth] = Clause.CONDITION;
       case "values" -> clauses[depth] = Clause.VALUES;
@@ -242,30 +236,24 @@ final class FingerprintClauses {
         clauses[depth] = Clause.NONE;
       }
       case "do" -> conflictTarget = false;
-      case "from", "group", "order", "having", "fetch", "for", "union", "intersect" ->
+      case "from", "group", "order", "having", "fetch", "for", "union", "intersect", "except" ->
           clauses[depth] = Clause.NONE;
-      case "except", "window", "using", "insert", "update", "delete", "into", "default" -> {
-        if (!word.equals("default")) {
-          clauses[depth] = Clause.NONE;
-        }
-      }
+      case "window", "using", "insert", "update", "delete", "into" -> clauses[depth] = Clause.NONE;
       default -> {}
     }
   }
 
   /// Behind a dot every word is a name.
   private boolean isName(int i) {
-    return i > 0
-        && tokens.kinds[i - 1] == FingerprintLexer.OTHER
-        && sql.charAt(tokens.starts[i - 1]) == '.';
+    return i > 0 && tokens.kinds[i - 1] == SqlScanner.Kind.PUNCTUATION && first(i - 1) == '.';
   }
 
   // ---- what may go
 
   private @Nullable Literal literal(int i) {
     return switch (tokens.kinds[i]) {
-      case FingerprintLexer.INTEGER, FingerprintLexer.DECIMAL -> number(i);
-      case FingerprintLexer.STRING -> string(i);
+      case INTEGER, DECIMAL -> number(i);
+      case PLAIN_STRING -> string(i);
       default -> null;
     };
   }
@@ -281,7 +269,7 @@ final class FingerprintClauses {
       return null;
     }
     String text = sql.substring(tokens.starts[i], tokens.ends[i]);
-    if (tokens.kinds[i] == FingerprintLexer.DECIMAL) {
+    if (tokens.kinds[i] == SqlScanner.Kind.DECIMAL) {
       return new Literal(Kind.NUMERIC, text);
     }
     return integer(text);
@@ -305,9 +293,9 @@ final class FingerprintClauses {
       return false;
     }
     return switch (tokens.kinds[i - 1]) {
-      case FingerprintLexer.WORD -> !BOUND.contains(String.valueOf(tokens.words[i - 1]));
-      case FingerprintLexer.OPEN, FingerprintLexer.COMMA -> true;
-      case FingerprintLexer.OPERATOR ->
+      case WORD -> !BOUND.contains(String.valueOf(tokens.words[i - 1]));
+      case PUNCTUATION -> beginsItem(i - 1);
+      case OPERATOR ->
           switch (sql.substring(tokens.starts[i - 1], tokens.ends[i - 1])) {
             case "+", "-", "*", "/", "%", "=", "<>", "!=", "<", ">", "<=", ">=" -> true;
             default -> false;
@@ -323,20 +311,21 @@ final class FingerprintClauses {
           case CONDITION, VALUES, SET -> true;
         };
     return possible && isOperand(i) && endsOperand(i + 1)
-        ? new Literal(Kind.STRING, FingerprintLexer.contents(sql, tokens.starts[i], tokens.ends[i]))
+        ? new Literal(
+            Kind.STRING, sql.substring(tokens.starts[i] + 1, tokens.ends[i] - 1).replace("''", "'"))
         : null;
   }
 
   /// Beside a comparison, in a list of values, or one end of BETWEEN.
   private boolean isOperand(int i) {
     return switch (tokens.kinds[i - 1]) {
-      case FingerprintLexer.OPEN, FingerprintLexer.COMMA -> frames[depth] == Frame.LIST;
-      case FingerprintLexer.OPERATOR ->
+      case PUNCTUATION -> beginsItem(i - 1) && frames[depth] == Frame.LIST;
+      case OPERATOR ->
           switch (sql.substring(tokens.starts[i - 1], tokens.ends[i - 1])) {
             case "=", "<>", "!=", "<", ">", "<=", ">=" -> true;
             default -> false;
           };
-      case FingerprintLexer.WORD ->
+      case WORD ->
           between[depth]
               && (String.valueOf(tokens.words[i - 1]).equals("between")
                   || String.valueOf(tokens.words[i - 1]).equals("and"));
@@ -344,13 +333,17 @@ final class FingerprintClauses {
     };
   }
 
+  private boolean beginsItem(int i) {
+    return first(i) == '(' || first(i) == ',';
+  }
+
   private boolean endsOperand(int next) {
     if (next == tokens.count) {
       return true;
     }
     return switch (tokens.kinds[next]) {
-      case FingerprintLexer.CLOSE, FingerprintLexer.COMMA -> true;
-      case FingerprintLexer.WORD -> ENDING.contains(String.valueOf(tokens.words[next]));
+      case PUNCTUATION -> first(next) == ')' || first(next) == ',';
+      case WORD -> ENDING.contains(String.valueOf(tokens.words[next]));
       default -> false;
     };
   }

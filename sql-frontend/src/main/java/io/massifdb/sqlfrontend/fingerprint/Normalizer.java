@@ -1,6 +1,8 @@
 package io.massifdb.sqlfrontend.fingerprint;
 
 import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.lexer.SqlScanner;
+import io.massifdb.sqlfrontend.lexer.SqlScanner.Kind;
 import java.util.BitSet;
 import java.util.Set;
 
@@ -9,7 +11,6 @@ import java.util.Set;
 final class Normalizer {
   private static final long FNV_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
-  private static final String OPERATOR_CHARACTERS = "~!@#^&|`?+-*/%<>=";
 
   /// Stands in the text for a constant until the highest parameter is known. No client can send it.
   private static final char CONSTANT = '\0';
@@ -70,6 +71,8 @@ final class Normalizer {
           "on");
 
   private final String sql;
+  private final SqlScanner scanner;
+  private final SqlScanner ahead;
   private final StringBuilder text = new StringBuilder();
 
   /// The depths of parentheses at which a number by itself is no value: it is the ordinal of ORDER
@@ -77,7 +80,6 @@ final class Normalizer {
   private final BitSet structural = new BitSet();
 
   private long hash = FNV_BASIS;
-  private int at;
   private int depth;
   private int highestParameter;
   private boolean overRows;
@@ -88,22 +90,24 @@ final class Normalizer {
 
   Normalizer(String sql) {
     this.sql = sql;
+    this.scanner = new SqlScanner(sql);
+    this.ahead = new SqlScanner(sql);
   }
 
   NormalizedText run() {
     int end = 0;
-    for (skipBlank(); at < sql.length(); skipBlank()) {
-      if (peek(0) == ';') {
-        at++;
+    for (Kind kind = scanner.nextToken(); kind != Kind.END; kind = scanner.nextToken()) {
+      int start = scanner.start();
+      if (kind == Kind.COMMENT || sql.charAt(start) == ';' || sql.charAt(start) < ' ') {
         continue;
       }
       boolean first = previous.isEmpty();
-      if (!first && end < at && text.length() < NormalizedText.CHARACTERS_MAX) {
-        String gap = sql.substring(end, at);
+      if (!first && end < start && text.length() < NormalizedText.CHARACTERS_MAX) {
+        String gap = sql.substring(end, start);
         text.append(gap.isBlank() ? gap : " ");
       }
-      token();
-      end = at;
+      token(kind, start);
+      end = scanner.end();
       overRows |= first && STATEMENTS_OVER_ROWS.contains(previous);
     }
     return new NormalizedText(hash == 0 ? 1 : hash, numbered());
@@ -124,57 +128,20 @@ final class Normalizer {
     return out.substring(0, splitsPair ? length - 1 : length);
   }
 
-  private char peek(int ahead) {
-    return at + ahead < sql.length() ? sql.charAt(at + ahead) : '\0';
-  }
-
-  private void skipBlank() {
-    for (int comments = 0; at < sql.length(); ) {
-      if (sql.startsWith("/*", at)) {
-        comments++;
-        at += 2;
-      } else if (comments > 0 && sql.startsWith("*/", at)) {
-        comments--;
-        at += 2;
-      } else if (comments > 0 || peek(0) <= ' ') {
-        at++;
-      } else if (sql.startsWith("--", at)) {
-        while (at < sql.length() && peek(0) != '\n' && peek(0) != '\r') {
-          at++;
-        }
-      } else {
-        return;
+  private void token(Kind kind, int start) {
+    switch (kind) {
+      case PLAIN_STRING, SPECIAL_STRING, DOLLAR_STRING -> constant();
+      case QUOTED_NAME -> keep(start, "?");
+      case WORD -> word(start);
+      case INTEGER, DECIMAL -> number(start);
+      case PARAMETER -> {
+        int number = Integer.parseInt(sql, start + 1, Math.min(scanner.end(), start + 7), 10);
+        highestParameter = Math.max(highestParameter, number);
+        show(start);
+        placeholder();
       }
+      default -> symbol(start);
     }
-  }
-
-  private void token() {
-    int start = at;
-    char c = peek(0);
-    if (c == '\'' || (peek(1) == '\'' && "eEnNbBxX".indexOf(c) >= 0)) {
-      string(c == 'e' || c == 'E');
-    } else if ((c == 'u' || c == 'U') && peek(1) == '&' && peek(2) == '\'') {
-      string(false);
-    } else if (c == '"') {
-      skipQuoted('"', false);
-      keep(start, "?");
-    } else if (Lexer.isWordStart(c)) {
-      word();
-    } else if (isNumberAt(0) || (c == '-' && isNumberAt(1) && isValueNext())) {
-      number();
-    } else if (c == '$') {
-      dollar();
-    } else {
-      symbol(c);
-    }
-  }
-
-  private boolean isNumberAt(int ahead) {
-    return isDigit(peek(ahead)) || (peek(ahead) == '.' && isDigit(peek(ahead + 1)));
-  }
-
-  private static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
   }
 
   private boolean isValueNext() {
@@ -184,34 +151,8 @@ final class Normalizer {
         || BEFORE_VALUE.contains(previous);
   }
 
-  /// With the pieces that continue it.
-  private void string(boolean escapes) {
-    int next = sql.indexOf('\'', at);
-    while (next < sql.length() && sql.charAt(next) == '\'') {
-      at = next;
-      skipQuoted('\'', escapes);
-      next = at;
-      while (next < sql.length() && sql.charAt(next) <= ' ') {
-        next++;
-      }
-    }
-    constant();
-  }
-
-  private void skipQuoted(char quote, boolean escapes) {
-    at++;
-    while (at < sql.length() && (peek(0) != quote || peek(1) == quote)) {
-      at += peek(0) == quote || (escapes && peek(0) == '\\') ? 2 : 1;
-    }
-    at = Math.min(at + 1, sql.length());
-  }
-
-  private void word() {
-    int start = at;
-    while (Lexer.isWordStart(peek(0)) || isDigit(peek(0)) || peek(0) == '$') {
-      at++;
-    }
-    String word = Lexer.lowerCase(sql.substring(start, at));
+  private void word(int start) {
+    String word = Lexer.lowerCase(sql.substring(start, scanner.end()));
     boolean value = word.equals("true") || word.equals("false") || word.equals("null");
     if (value && overRows && !previous.equals("is") && !previous.equals("not")) {
       constant();
@@ -227,16 +168,8 @@ final class Normalizer {
     previous = word;
   }
 
-  private void number() {
-    int start = at++;
-    while (isDigit(peek(0)) || peek(0) == '.') {
-      at++;
-    }
-    int sign = peek(1) == '+' || peek(1) == '-' ? 1 : 0;
-    if ((peek(0) == 'e' || peek(0) == 'E') && isDigit(peek(1 + sign))) {
-      at += 1 + sign;
-      skipDigits();
-    }
+  /// @param start of the number, or of its sign
+  private void number(int start) {
     boolean beginsItem = previous.equals("by") || previous.equals(",") || previous.equals("(");
     if (structural.get(depth) && beginsItem && !isOperatorNext()) {
       keep(start, "?");
@@ -245,55 +178,45 @@ final class Normalizer {
     }
   }
 
-  private void skipDigits() {
-    while (isDigit(peek(0))) {
-      at++;
-    }
-  }
-
   private boolean isOperatorNext() {
-    int from = at;
-    skipBlank();
-    boolean operator = OPERATOR_CHARACTERS.indexOf(peek(0)) >= 0;
-    at = from;
-    return operator;
+    ahead.seek(scanner.end());
+    return ahead.nextToken() == Kind.OPERATOR;
   }
 
-  /// A parameter, or a string between two tags.
-  private void dollar() {
-    int start = at++;
-    if (isDigit(peek(0))) {
-      skipDigits();
-      int number = Integer.parseInt(sql, start + 1, Math.min(at, start + 7), 10);
-      highestParameter = Math.max(highestParameter, number);
-      show(start);
-      placeholder();
-      return;
-    }
-    while (Lexer.isWordStart(peek(0)) || isDigit(peek(0))) {
-      at++;
-    }
-    int close = peek(0) == '$' ? sql.indexOf(sql.substring(start, at + 1), at + 1) : -1;
-    at = close < 0 ? sql.length() : close + at + 1 - start;
-    constant();
+  private boolean isNumberAdjacent() {
+    int next = scanner.end();
+    next += sql.startsWith(".", next) ? 1 : 0;
+    return next < sql.length() && sql.charAt(next) >= '0' && sql.charAt(next) <= '9';
   }
 
-  private void symbol(char c) {
-    int start = at++;
-    if (c == '(' || c == '[') {
+  private void symbol(int start) {
+    char c = sql.charAt(start);
+    if (c == '-' && scanner.end() == start + 1 && isNumberAdjacent() && isValueNext()) {
+      scanner.next();
+      number(start);
+    } else if (c == '$') {
+      // What follows may be a secret in a mistyped dollar quote.
+      scanner.seek(sql.length());
+      constant();
+    } else if (c == '(' || c == '[') {
       structural.set(++depth, c == '(' && TYPES_WITH_MODIFIERS.contains(previous));
       keep(start, "(");
     } else if (c == ')' || c == ']') {
       depth = Math.max(0, depth - 1);
       keep(start, "?");
     } else {
-      keep(start, c == ',' ? "," : "=");
+      show(start);
+      // Nodes of all releases must compute the same id, and they hash a symbol by its characters.
+      for (int i = start; i < scanner.end(); i++) {
+        mix(sql, i, i + 1);
+      }
+      previous = c == ',' ? "," : "=";
     }
   }
 
   private void keep(int start, String kind) {
     show(start);
-    mix(sql, start, at);
+    mix(sql, start, scanner.end());
     previous = kind;
   }
 
@@ -311,7 +234,7 @@ final class Normalizer {
 
   private void show(int start) {
     if (text.length() < NormalizedText.CHARACTERS_MAX) {
-      text.append(sql, start, Math.min(at, start + NormalizedText.CHARACTERS_MAX));
+      text.append(sql, start, Math.min(scanner.end(), start + NormalizedText.CHARACTERS_MAX));
     }
   }
 

@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.Surrogates;
 import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.lexer.SqlScanner.Kind;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -16,7 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// PostgreSQL's lexical rules (its `scan.l`): text to tokens.
+/// Text to the tokens of the grammar. [SqlScanner] finds them; this class decodes their values and
+/// raises the lexical errors.
 ///
 /// Differences of kind: words of the grammar that PostgreSQL reserves only in some places (`left`,
 /// `row`, `values` ...) become identifiers here where they cannot be meant as keywords.
@@ -24,20 +26,17 @@ public final class Lexer {
   /// Longest identifier in bytes, as PostgreSQL's NAMEDATALEN - 1.
   public static final int IDENTIFIER_BYTES_MAX = 63;
 
-  private static final String OPERATOR_CHARACTERS = "~!@#^&|`?+-*/%<>=";
-  private static final String DECIDING_CHARACTERS = "~!@#^&|`?%";
   private static final Map<String, Integer> KEYWORDS = keywords();
 
   private final String sql;
-  private final boolean alwaysEscapes;
+  private final SqlScanner scanner;
   private final List<SqlToken> tokens = new ArrayList<>();
   private final List<String> notices = new ArrayList<>();
   private final Deque<SqlToken> open = new ArrayDeque<>();
-  private int at;
 
   private Lexer(String sql, boolean alwaysEscapes) {
     this.sql = sql;
-    this.alwaysEscapes = alwaysEscapes;
+    this.scanner = new SqlScanner(sql, alwaysEscapes);
   }
 
   /// What a text consists of.
@@ -66,128 +65,62 @@ public final class Lexer {
     return map;
   }
 
-  /// Whether the word cannot be used as a name without quotes.
-  static boolean isReserved(String lowerCase) {
-    return KEYWORDS.containsKey(lowerCase);
-  }
-
-  public static boolean isWordStart(char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c >= 0x80;
-  }
-
-  private static boolean isWordPart(char c) {
-    return isWordStart(c) || isDigit(c) || c == '$';
-  }
-
-  private static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
-  }
-
-  private static boolean isSpace(char c) {
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\u000b';
-  }
-
-  private char peek(int ahead) {
-    return at + ahead < sql.length() ? sql.charAt(at + ahead) : '\0';
-  }
-
   private void run() {
-    skipBlank();
-    while (at < sql.length()) {
+    for (Kind kind = scanner.nextToken(); kind != Kind.END; kind = scanner.nextToken()) {
       Work.checkpoint();
       Headroom.requireForStep(tokens.size());
-      token();
-      skipBlank();
+      token(kind, sql.substring(scanner.start(), scanner.end()));
     }
     settleKeywords();
   }
 
-  private void skipBlank() {
-    while (at < sql.length()) {
-      char c = sql.charAt(at);
-      if (isSpace(c)) {
-        at++;
-      } else if (c == '-' && peek(1) == '-') {
-        skipLine();
-      } else if (c == '/' && peek(1) == '*') {
-        skipComment();
-      } else {
-        return;
+  private void token(Kind kind, String image) {
+    switch (kind) {
+      case WORD -> word(image);
+      case QUOTED_NAME -> quotedName(image);
+      case PLAIN_STRING, SPECIAL_STRING -> string(image);
+      case DOLLAR_STRING -> {
+        requireClosed("dollar-quoted string");
+        int tag = image.indexOf('$', 1) + 1;
+        add(MassifGrammarConstants.SCONST, image, image.substring(tag, image.length() - tag), true);
       }
+      case INTEGER -> number(MassifGrammarConstants.ICONST, image);
+      case DECIMAL -> number(MassifGrammarConstants.NCONST, image);
+      case PARAMETER -> add(MassifGrammarConstants.PARAM, image, image.substring(1), false);
+      case OPERATOR, PUNCTUATION -> add(symbol(image), image, image, false);
+      case OTHER -> reference();
+      case COMMENT, END -> requireClosed("/* comment");
     }
   }
 
-  private void skipLine() {
-    while (at < sql.length() && sql.charAt(at) != '\n' && sql.charAt(at) != '\r') {
-      at++;
+  private void requireClosed(String what) {
+    if (!scanner.isClosed()) {
+      throw lexicalError("unterminated " + what, scanner.start(), scanner.end());
     }
   }
 
-  private void skipComment() {
-    int start = at;
-    int depth = 0;
-    do {
-      if (at >= sql.length()) {
-        throw lexicalError("unterminated /* comment", start, sql.length());
-      }
-      if (sql.charAt(at) == '/' && peek(1) == '*') {
-        depth++;
-        at += 2;
-      } else if (sql.charAt(at) == '*' && peek(1) == '/') {
-        depth--;
-        at += 2;
-      } else {
-        at++;
-      }
-    } while (depth > 0);
-  }
-
-  private void token() {
-    char c = sql.charAt(at);
-    char next = peek(1);
-    if (c == '\'') {
-      quotedString(at, at, alwaysEscapes);
-    } else if ((c == 'e' || c == 'E') && next == '\'') {
-      quotedString(at, at + 1, true);
-    } else if ((c == 'n' || c == 'N') && next == '\'') {
-      quotedString(at, at + 1, alwaysEscapes);
-    } else if ((c == 'b' || c == 'B' || c == 'x' || c == 'X') && next == '\'') {
-      bitString();
-    } else if ((c == 'u' || c == 'U') && next == '&' && (peek(2) == '\'' || peek(2) == '"')) {
-      unicode();
-    } else if (c == '"') {
-      quotedIdentifier(at, at);
-    } else if (isWordStart(c)) {
-      word();
-    } else if (isDigit(c) || (c == '.' && isDigit(next))) {
-      number();
-    } else if (c == '$') {
-      dollar();
-    } else if (c == StoredText.MARK) {
-      reference();
-    } else {
-      symbol(c, next);
-    }
-  }
-
-  /// An id reference of a stored definition, which stands for a name or for a string.
+  /// An id reference of a stored definition stands for a name or for a string. Any other character
+  /// that begins no token is an error.
   private void reference() {
-    int end = StoredText.end(sql, at);
-    String reference = sql.substring(at, end);
+    int start = scanner.start();
+    if (sql.charAt(start) != StoredText.MARK) {
+      throw lexicalError("syntax error", start, scanner.end());
+    }
+    int end = StoredText.end(sql, start);
+    scanner.seek(end);
+    String reference = sql.substring(start, end);
     if (StoredText.isResolved(reference)) {
-      at = end;
       if (end == sql.length() || sql.charAt(end) == ')') {
         markStored();
       }
     } else if (StoredText.isOid(reference)) {
       add(
           MassifGrammarConstants.SCONST,
+          reference,
           String.valueOf(StoredText.objectId(reference)),
-          true,
-          at,
-          end);
+          true);
     } else {
-      add(MassifGrammarConstants.IDENT, reference, true, at, end);
+      add(MassifGrammarConstants.IDENT, reference, reference, true);
     }
   }
 
@@ -201,11 +134,10 @@ public final class Lexer {
     }
   }
 
-  private void add(int kind, String value, boolean quoted, int start, int end) {
-    SqlToken token = new SqlToken(kind, sql.substring(start, end), value, quoted, start, end);
+  private void add(int kind, String image, String value, boolean quoted) {
+    SqlToken token = new SqlToken(kind, image, value, quoted, scanner.start(), scanner.end());
     token.index = tokens.size();
     tokens.add(token);
-    at = end;
     switch (kind) {
       case MassifGrammarConstants.LPAREN, MassifGrammarConstants.LBRACKET -> {
         open.push(token);
@@ -238,52 +170,40 @@ public final class Lexer {
         .withPosition(sql.codePointCount(0, start) + 1);
   }
 
-  private void quotedString(int start, int quote, boolean escapes) {
+  private void string(String image) {
+    String text = unquoted(scanner.start() + image.indexOf('\''), scanner.hasEscapes());
+    requireClosed("quoted string");
+    char prefix = Character.toLowerCase(image.charAt(0));
+    if (prefix == 'b' || prefix == 'x') {
+      add(MassifGrammarConstants.BCONST, image, prefix + text, true);
+      return;
+    }
+    if (prefix == 'u') {
+      text = unescape(text, scanner.start());
+    } else if (scanner.hasEscapes()) {
+      text = Surrogates.requirePaired(text, SqlState.SYNTAX_ERROR);
+    }
+    add(MassifGrammarConstants.SCONST, image, text, true);
+  }
+
+  /// The contents of the current string or quoted name, with its pieces joined.
+  private String unquoted(int opening, boolean escapes) {
+    char quote = sql.charAt(opening);
+    int end = scanner.isClosed() ? scanner.end() - 1 : scanner.end();
     StringBuilder text = new StringBuilder();
-    int end = readString(start, quote, escapes, text);
-    while (true) {
-      int continued = continuation(end);
-      if (continued < 0) {
-        break;
-      }
-      end = readString(start, continued, escapes, text);
-    }
-    String value =
-        escapes ? Surrogates.requirePaired(text, SqlState.SYNTAX_ERROR) : text.toString();
-    add(MassifGrammarConstants.SCONST, value, true, start, end);
-  }
-
-  /// Where the next piece of a string begins: behind blanks with at least one line break.
-  private int continuation(int from) {
-    boolean lineBreak = false;
-    int i = from;
-    while (i < sql.length() && isSpace(sql.charAt(i))) {
-      lineBreak |= sql.charAt(i) == '\n' || sql.charAt(i) == '\r';
-      i++;
-    }
-    return lineBreak && i < sql.length() && sql.charAt(i) == '\'' ? i : -1;
-  }
-
-  private int readString(int start, int quote, boolean escapes, StringBuilder text) {
-    int i = quote + 1;
-    while (i < sql.length()) {
+    int i = opening + 1;
+    while (i < end) {
       char c = sql.charAt(i);
-      if (c == '\'') {
-        if (i + 1 < sql.length() && sql.charAt(i + 1) == '\'') {
-          text.append('\'');
-          i += 2;
-          continue;
-        }
-        return i + 1;
-      }
-      if (escapes && c == '\\' && i + 1 < sql.length()) {
+      if (c == quote && sql.charAt(i + 1) != quote) {
+        i = scanner.continuation(i + 1) + 1;
+      } else if (escapes && c == '\\' && i + 1 < end) {
         i = escape(i, text);
-        continue;
+      } else {
+        text.append(c);
+        i += c == quote ? 2 : 1;
       }
-      text.append(c);
-      i++;
     }
-    throw lexicalError("unterminated quoted string", start, sql.length());
+    return text.toString();
   }
 
   /// Reads one backslash escape of an E'' string; the answer is where it ends.
@@ -354,27 +274,6 @@ public final class Lexer {
     return end;
   }
 
-  private void bitString() {
-    int start = at;
-    StringBuilder text = new StringBuilder().append(Character.toLowerCase(sql.charAt(at)));
-    int end = readString(start, at + 1, false, text);
-    add(MassifGrammarConstants.BCONST, text.toString(), true, start, end);
-  }
-
-  private void unicode() {
-    int start = at;
-    boolean string = sql.charAt(at + 2) == '\'';
-    if (string) {
-      StringBuilder text = new StringBuilder();
-      int end = readString(start, at + 2, false, text);
-      add(MassifGrammarConstants.SCONST, unescape(text.toString(), start), true, start, end);
-    } else {
-      quotedIdentifier(start, at + 2);
-      SqlToken last = tokens.removeLast();
-      add(MassifGrammarConstants.IDENT, unescape(last.value, start), true, last.start, last.end);
-    }
-  }
-
   /// `\XXXX` and `\+XXXXXX` of U& strings.
   private String unescape(String text, int start) {
     StringBuilder result = new StringBuilder();
@@ -413,44 +312,23 @@ public final class Lexer {
     return Surrogates.requirePaired(result, SqlState.SYNTAX_ERROR);
   }
 
-  private void quotedIdentifier(int start, int quote) {
-    StringBuilder text = new StringBuilder();
-    int i = quote + 1;
-    while (true) {
-      if (i >= sql.length()) {
-        throw lexicalError("unterminated quoted identifier", start, sql.length());
-      }
-      char c = sql.charAt(i);
-      if (c == '"') {
-        if (i + 1 < sql.length() && sql.charAt(i + 1) == '"') {
-          text.append('"');
-          i += 2;
-          continue;
-        }
-        break;
-      }
-      text.append(c);
-      i++;
+  private void quotedName(String image) {
+    requireClosed("quoted identifier");
+    int start = scanner.start();
+    String name = truncated(unquoted(start + image.indexOf('"'), false));
+    if (name.isEmpty()) {
+      throw lexicalError("zero-length delimited identifier", start, scanner.end());
     }
-    if (text.isEmpty()) {
-      throw lexicalError("zero-length delimited identifier", start, i + 1);
-    }
-    add(MassifGrammarConstants.IDENT, truncated(text.toString()), true, start, i + 1);
+    add(
+        MassifGrammarConstants.IDENT,
+        image,
+        image.charAt(0) == '"' ? name : unescape(name, start),
+        true);
   }
 
-  private void word() {
-    int start = at;
-    int end = start + 1;
-    while (end < sql.length() && isWordPart(sql.charAt(end))) {
-      end++;
-    }
-    String lower = lowerCase(sql.substring(start, end));
-    Integer keyword = KEYWORDS.get(lower);
-    if (keyword != null) {
-      add(keyword, lower, false, start, end);
-    } else {
-      add(MassifGrammarConstants.IDENT, truncated(lower), false, start, end);
-    }
+  private void word(String image) {
+    String lower = lowerCase(image);
+    add(KEYWORDS.getOrDefault(lower, MassifGrammarConstants.IDENT), image, truncated(lower), false);
   }
 
   /// ASCII letters only: what PostgreSQL does in an UTF-8 database.
@@ -489,134 +367,41 @@ public final class Lexer {
     return cut;
   }
 
-  private void number() {
-    int start = at;
-    int end = digits(start);
-    boolean integer = true;
-    if (end < sql.length()
-        && sql.charAt(end) == '.'
-        && !(end + 1 < sql.length() && sql.charAt(end + 1) == '.')) {
-      integer = false;
-      end = digits(end + 1);
-    }
-    if (end < sql.length() && (sql.charAt(end) == 'e' || sql.charAt(end) == 'E')) {
-      int exponent = end + 1;
-      if (exponent < sql.length() && (sql.charAt(exponent) == '+' || sql.charAt(exponent) == '-')) {
-        exponent++;
-      }
-      int behind = digits(exponent);
-      if (behind > exponent) {
-        integer = false;
-        end = behind;
-      }
-    }
+  private void number(int kind, String image) {
+    int end = scanner.end();
     if (end < sql.length() && (Character.isLetter(sql.charAt(end)) || sql.charAt(end) == '_')) {
-      throw lexicalError("trailing junk after numeric literal", start, end + 1);
+      throw lexicalError("trailing junk after numeric literal", scanner.start(), end + 1);
     }
-    int kind = integer ? MassifGrammarConstants.ICONST : MassifGrammarConstants.NCONST;
-    add(kind, sql.substring(start, end), false, start, end);
+    add(kind, image, image, false);
   }
 
-  private int digits(int from) {
-    int i = from;
-    while (i < sql.length() && isDigit(sql.charAt(i))) {
-      i++;
-    }
-    return i;
-  }
-
-  private void dollar() {
-    int start = at;
-    if (isDigit(peek(1))) {
-      int end = digits(start + 1);
-      add(MassifGrammarConstants.PARAM, sql.substring(start + 1, end), false, start, end);
-      return;
-    }
-    int tagEnd = start + 1;
-    if (isWordStart(peek(1))) {
-      while (tagEnd < sql.length() && isWordPart(sql.charAt(tagEnd)) && sql.charAt(tagEnd) != '$') {
-        tagEnd++;
-      }
-    }
-    if (tagEnd >= sql.length() || sql.charAt(tagEnd) != '$') {
-      throw lexicalError("syntax error", start, start + 1);
-    }
-    String tag = sql.substring(start, tagEnd + 1);
-    int close = sql.indexOf(tag, tagEnd + 1);
-    if (close < 0) {
-      throw lexicalError("unterminated dollar-quoted string", start, sql.length());
-    }
-    add(
-        MassifGrammarConstants.SCONST,
-        sql.substring(tagEnd + 1, close),
-        true,
-        start,
-        close + tag.length());
-  }
-
-  private void symbol(char c, char next) {
-    int kind =
-        switch (c) {
-          case '(' -> MassifGrammarConstants.LPAREN;
-          case ')' -> MassifGrammarConstants.RPAREN;
-          case '[' -> MassifGrammarConstants.LBRACKET;
-          case ']' -> MassifGrammarConstants.RBRACKET;
-          case ',' -> MassifGrammarConstants.COMMA;
-          case ';' -> MassifGrammarConstants.SEMICOLON;
-          case '.' -> MassifGrammarConstants.DOT;
-          case ':' ->
-              next == ':'
-                  ? MassifGrammarConstants.TYPECAST
-                  : next == '='
-                      ? MassifGrammarConstants.COLON_EQUALS
-                      : MassifGrammarConstants.COLON;
-          default -> -1;
-        };
-    if (kind >= 0) {
-      boolean two =
-          kind == MassifGrammarConstants.TYPECAST || kind == MassifGrammarConstants.COLON_EQUALS;
-      add(kind, sql.substring(at, at + (two ? 2 : 1)), false, at, at + (two ? 2 : 1));
-    } else if (OPERATOR_CHARACTERS.indexOf(c) >= 0) {
-      operator();
-    } else {
-      throw lexicalError("syntax error", at, at + Character.charCount(sql.codePointAt(at)));
-    }
-  }
-
-  private void operator() {
-    int start = at;
-    int end = start;
-    while (end < sql.length() && OPERATOR_CHARACTERS.indexOf(sql.charAt(end)) >= 0) {
-      if (end > start && (sql.startsWith("--", end) || sql.startsWith("/*", end))) {
-        break;
-      }
-      end++;
-    }
-    String text = sql.substring(start, end);
-    // A trailing + or - belongs to what follows, unless another character marks a long operator.
-    while (text.length() > 1
-        && (text.endsWith("+") || text.endsWith("-"))
-        && text.chars().noneMatch(each -> DECIDING_CHARACTERS.indexOf(each) >= 0)) {
-      text = text.substring(0, text.length() - 1);
-    }
-    int kind =
-        switch (text) {
-          case "+" -> MassifGrammarConstants.PLUS;
-          case "-" -> MassifGrammarConstants.MINUS;
-          case "*" -> MassifGrammarConstants.STAR;
-          case "/" -> MassifGrammarConstants.SLASH;
-          case "%" -> MassifGrammarConstants.PERCENT;
-          case "^" -> MassifGrammarConstants.CARET;
-          case "<" -> MassifGrammarConstants.LT;
-          case ">" -> MassifGrammarConstants.GT;
-          case "=" -> MassifGrammarConstants.EQ;
-          case "<=" -> MassifGrammarConstants.LE;
-          case ">=" -> MassifGrammarConstants.GE;
-          case "<>", "!=" -> MassifGrammarConstants.NE;
-          case "=>" -> MassifGrammarConstants.EQUALS_GREATER;
-          default -> MassifGrammarConstants.OP;
-        };
-    add(kind, text, false, start, start + text.length());
+  private static int symbol(String text) {
+    return switch (text) {
+      case "(" -> MassifGrammarConstants.LPAREN;
+      case ")" -> MassifGrammarConstants.RPAREN;
+      case "[" -> MassifGrammarConstants.LBRACKET;
+      case "]" -> MassifGrammarConstants.RBRACKET;
+      case "," -> MassifGrammarConstants.COMMA;
+      case ";" -> MassifGrammarConstants.SEMICOLON;
+      case "." -> MassifGrammarConstants.DOT;
+      case ":" -> MassifGrammarConstants.COLON;
+      case "::" -> MassifGrammarConstants.TYPECAST;
+      case ":=" -> MassifGrammarConstants.COLON_EQUALS;
+      case "+" -> MassifGrammarConstants.PLUS;
+      case "-" -> MassifGrammarConstants.MINUS;
+      case "*" -> MassifGrammarConstants.STAR;
+      case "/" -> MassifGrammarConstants.SLASH;
+      case "%" -> MassifGrammarConstants.PERCENT;
+      case "^" -> MassifGrammarConstants.CARET;
+      case "<" -> MassifGrammarConstants.LT;
+      case ">" -> MassifGrammarConstants.GT;
+      case "=" -> MassifGrammarConstants.EQ;
+      case "<=" -> MassifGrammarConstants.LE;
+      case ">=" -> MassifGrammarConstants.GE;
+      case "<>", "!=" -> MassifGrammarConstants.NE;
+      case "=>" -> MassifGrammarConstants.EQUALS_GREATER;
+      default -> MassifGrammarConstants.OP;
+    };
   }
 
   /// Words of the grammar that are meant as names become identifiers.

@@ -43,6 +43,6 @@ public final class SqlToken extends Token {
 
   /// Whether this is that word, unquoted.
   public boolean is(String lowerCase) {
-    return !quoted && value.equals(lowerCase) && Lexer.isWordStart(image.charAt(0));
+    return !quoted && value.equals(lowerCase) && SqlScanner.isWordStart(image.charAt(0));
   }
 }

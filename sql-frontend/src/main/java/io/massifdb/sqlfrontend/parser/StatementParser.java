@@ -5,7 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -92,7 +92,8 @@ final class StatementParser {
     if (first.kind == WITH) {
       return into(first, with());
     }
-    if (first.quoted || !Lexer.isWordStart(first.image.isEmpty() ? ' ' : first.image.charAt(0))) {
+    if (first.quoted
+        || !SqlScanner.isWordStart(first.image.isEmpty() ? ' ' : first.image.charAt(0))) {
       throw in.syntaxError(first);
     }
     if (ScheduleParser.applies(in)) {

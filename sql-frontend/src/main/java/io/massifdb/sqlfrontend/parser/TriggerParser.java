@@ -4,7 +4,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.Trigger;
-import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -160,7 +160,7 @@ final class TriggerParser {
         char first = token.image.isEmpty() ? ' ' : token.image.charAt(0);
         if (token.kind != SCONST
             && token.kind != IDENT
-            && !Lexer.isWordStart(first)
+            && !SqlScanner.isWordStart(first)
             && !token.image.matches("\\.?[0-9].*")) {
           throw in.syntaxError(token);
         }

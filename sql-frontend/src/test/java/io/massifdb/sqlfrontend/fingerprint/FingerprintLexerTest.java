@@ -94,6 +94,8 @@ class FingerprintLexerTest {
         "select a from t where n = 'x",
         "select a from t where id = 1 /* open",
         "select a from t where id = 12x",
+        "select a from t where n between'a'and'b'",
+        "select a from t limit.5",
         "select a from t where id = 1)",
         "select a from t as of system time '-1s' where id = 1",
         "select a from t where id = 2147483648",
