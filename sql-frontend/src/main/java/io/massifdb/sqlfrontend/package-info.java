@@ -1,7 +1,7 @@
 /// SQL text to relational algebra.
 ///
 /// ```
-/// lexer    text -> tokens, as PostgreSQL's scanner cuts them
+/// lexer    text -> tokens, as PostgreSQL cuts them; `SqlScanner` serves all who read SQL text
 /// parser   tokens -> the immutable records of `tree`
 /// bind     tree + catalog -> Calcite's algebra, with the operators and types of `algebra`
 /// deparse  bound tree -> the text of a definition, as it is stored or as PostgreSQL prints it

@@ -29,8 +29,7 @@ import io.massifdb.systemcatalog.informationschema.InformationCheckConstraints;
 import io.massifdb.systemcatalog.informationschema.InformationCollations;
 import io.massifdb.systemcatalog.informationschema.InformationColumnPrivileges;
 import io.massifdb.systemcatalog.informationschema.InformationColumns;
-import io.massifdb.systemcatalog.informationschema.InformationConstraintColumnUsage;
-import io.massifdb.systemcatalog.informationschema.InformationConstraintTableUsage;
+import io.massifdb.systemcatalog.informationschema.InformationConstraintUsage;
 import io.massifdb.systemcatalog.informationschema.InformationDomains;
 import io.massifdb.systemcatalog.informationschema.InformationEnabledRoles;
 import io.massifdb.systemcatalog.informationschema.InformationKeyColumnUsage;
@@ -77,16 +76,13 @@ import io.massifdb.systemcatalog.pgcatalog.PgPolicy;
 import io.massifdb.systemcatalog.pgcatalog.PgProc;
 import io.massifdb.systemcatalog.pgcatalog.PgRange;
 import io.massifdb.systemcatalog.pgcatalog.PgRewrite;
-import io.massifdb.systemcatalog.pgcatalog.PgRoles;
 import io.massifdb.systemcatalog.pgcatalog.PgSequence;
 import io.massifdb.systemcatalog.pgcatalog.PgSequences;
 import io.massifdb.systemcatalog.pgcatalog.PgSettings;
-import io.massifdb.systemcatalog.pgcatalog.PgShadow;
 import io.massifdb.systemcatalog.pgcatalog.PgTables;
 import io.massifdb.systemcatalog.pgcatalog.PgTimezones;
 import io.massifdb.systemcatalog.pgcatalog.PgTrigger;
 import io.massifdb.systemcatalog.pgcatalog.PgType;
-import io.massifdb.systemcatalog.pgcatalog.PgUser;
 import io.massifdb.systemcatalog.pgcatalog.PgViews;
 import io.massifdb.systemcatalog.replication.PgReplicationSlots;
 import io.massifdb.systemcatalog.replication.PgStatReplication;
@@ -179,6 +175,7 @@ public final class SystemTables implements SystemRelations {
   private static List<SystemTable> listed() {
     List<SystemTable> tables = new ArrayList<>();
     tables.addAll(computed());
+    tables.addAll(PgAuthid.withViews());
     tables.addAll(StatisticsViews.all());
     tables.addAll(PublicationCatalog.tables());
     tables.addAll(PartitionCatalog.tables());
@@ -214,11 +211,7 @@ public final class SystemTables implements SystemRelations {
         new PgDatabase(),
         new PgDbRoleSetting(),
         new PgDefaultAcl(),
-        new PgAuthid(),
         new PgAuthMembers(),
-        new PgRoles(),
-        new PgShadow(),
-        new PgUser(),
         new PgGroup(),
         new PgSettings(),
         new PgTables(),
@@ -282,8 +275,8 @@ public final class SystemTables implements SystemRelations {
         new InformationSequences(),
         new InformationTableConstraints(),
         new InformationKeyColumnUsage(),
-        new InformationConstraintColumnUsage(),
-        new InformationConstraintTableUsage(),
+        new InformationConstraintUsage("constraint_column_usage", true),
+        new InformationConstraintUsage("constraint_table_usage", false),
         new InformationReferentialConstraints(),
         new InformationCheckConstraints(),
         new InformationCharacterSets(),

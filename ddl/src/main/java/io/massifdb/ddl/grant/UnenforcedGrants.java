@@ -9,7 +9,8 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
-import io.massifdb.systemcatalog.builtin.BuiltInNames;
+import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -46,7 +47,7 @@ final class UnenforcedGrants {
         requirePrivilege(statement, "usage", kind);
         if (context.findType(name).isEmpty()
             && context.findRelation(name).isEmpty()
-            && !BuiltInNames.isType(last(name))) {
+            && TypeCatalog.byName(last(name)) == null) {
           throw new SqlException(
               SqlState.UNDEFINED_OBJECT,
               "type \"" + String.join(".", name.names) + "\" does not exist");
@@ -75,7 +76,7 @@ final class UnenforcedGrants {
   private static SchemaChange function(
       Ddl.Grant statement, SqlIdentifier name, DdlContext context) {
     requirePrivilege(statement, "execute", "function");
-    if (BuiltInNames.isFunction(last(name))) {
+    if (!FunctionCatalog.named(last(name)).isEmpty()) {
       return builtInFunctions(statement, context);
     }
     return SchemaChange.nothing(

@@ -96,17 +96,13 @@ final class Implication {
             && isTrue(bound, outerInclusive || !inclusive ? inwards + "=" : inwards, outer));
   }
 
-  private static boolean isText(SqlType type) {
-    return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
-  }
-
   /// False also where the comparison is not known before the plan runs.
   private static boolean isTrue(Expression left, String operator, Expression right) {
     SqlType one = left.type();
     SqlType other = right.type();
     boolean comparable =
         (one.kind().isInteger() && other.kind().isInteger())
-            || ((one.sameKind(other) || (isText(one) && isText(other)))
+            || ((one.sameKind(other) || (KeyFacts.isPlainText(one) && KeyFacts.isPlainText(other)))
                 && Objects.equals(one.collation(), other.collation()));
     if (!comparable || FunctionLibrary.resolve(operator, List.of(one, other)) == null) {
       return false;

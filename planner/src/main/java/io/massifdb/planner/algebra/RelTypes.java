@@ -1,8 +1,10 @@
 package io.massifdb.planner.algebra;
 
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,5 +41,11 @@ public final class RelTypes {
       types.add(toSqlType(field.getType()));
     }
     return types;
+  }
+
+  public static List<OutputColumn> columns(RelNode node) {
+    return Each.map(
+        node.getRowType().getFieldList(),
+        it -> new OutputColumn(it.getName(), toSqlType(it.getType())));
   }
 }

@@ -149,12 +149,7 @@ public sealed interface PhysicalPlan {
   /// Locks the table rows that the input has read, as they are asked for, and passes its rows on,
   /// less those that SKIP LOCKED leaves out. At READ COMMITTED a row that has changed is tested
   /// again; at the other levels that is a conflict as for any read.
-  record LockRows(PhysicalPlan input, List<LockedTable> locked, Retest retest) implements Unary {
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
-    }
-  }
+  record LockRows(PhysicalPlan input, List<LockedTable> locked, Retest retest) implements Unary {}
 
   /// The rows of a partitioned table: those of the inputs, one for each leaf, that the values of a
   /// run leave.
@@ -312,11 +307,6 @@ public sealed interface PhysicalPlan {
       presorted = List.copyOf(presorted);
       keys = List.copyOf(keys);
     }
-
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
-    }
   }
 
   /// Sort and Limit in one, keeping only `limit + offset` rows.
@@ -324,11 +314,6 @@ public sealed interface PhysicalPlan {
       implements Unary {
     public TopN {
       keys = List.copyOf(keys);
-    }
-
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
     }
   }
 
@@ -344,11 +329,6 @@ public sealed interface PhysicalPlan {
       implements Unary {
     public Limit(PhysicalPlan input, @Nullable Expression limit, @Nullable Expression offset) {
       this(input, limit, offset, List.of());
-    }
-
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
     }
   }
 
@@ -553,11 +533,6 @@ public sealed interface PhysicalPlan {
       }
     }
 
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
-    }
-
     /// What runs at the ranges, from the input down to the scan.
     public List<PhysicalPlan> stages() {
       return Distribution.stages(input);
@@ -586,20 +561,10 @@ public sealed interface PhysicalPlan {
     public Shuffle {
       keys = List.copyOf(keys);
     }
-
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
-    }
   }
 
   /// Rows that the gateway computes once and gives to each run of the [Gather] above.
-  record Broadcast(PhysicalPlan input) implements Unary {
-    @Override
-    public List<OutputColumn> columns() {
-      return input.columns();
-    }
-  }
+  record Broadcast(PhysicalPlan input) implements Unary {}
 
   // ---- writing
 
@@ -822,6 +787,12 @@ public sealed interface PhysicalPlan {
   /// A node with one input.
   sealed interface Unary extends PhysicalPlan {
     PhysicalPlan input();
+
+    /// Those of the input, unless the node has columns of its own.
+    @Override
+    default List<OutputColumn> columns() {
+      return input().columns();
+    }
 
     @Override
     default List<PhysicalPlan> children() {

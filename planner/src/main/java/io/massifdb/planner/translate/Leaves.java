@@ -8,7 +8,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.ConditionOrder;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.cost.CardinalityEstimator;
@@ -38,7 +37,6 @@ import io.massifdb.sqlfrontend.algebra.LockingScan;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -81,7 +79,8 @@ public final class Leaves {
     }
     StoredRows stored = table.unwrap(StoredRows.class);
     if (stored != null) {
-      return Piece.identity(new StoredScan(columns(scan), stored.name()), 100).filtered(conditions);
+      return Piece.identity(new StoredScan(RelTypes.columns(scan), stored.name()), 100)
+          .filtered(conditions);
     }
     SystemRelation system = table.unwrap(SystemRelation.class);
     if (system == null) {
@@ -243,11 +242,7 @@ public final class Leaves {
     TableFunctionOperator operator = (TableFunctionOperator) call.getOperator();
     ResolvedFunction resolved = operator.function();
     List<Expression> arguments = rex.translate(call.getOperands(), List.of());
-    List<SqlType> types = RelTypes.types(scan);
-    List<OutputColumn> columns = new ArrayList<>();
-    for (int i = 0; i < types.size(); i++) {
-      columns.add(new OutputColumn(scan.getRowType().getFieldNames().get(i), types.get(i)));
-    }
+    List<OutputColumn> columns = RelTypes.columns(scan);
     PhysicalPlan plan =
         new FunctionScan(
             columns,
@@ -269,15 +264,7 @@ public final class Leaves {
   }
 
   private static Piece workingTable(TableScan scan) {
-    return Piece.identity(new WorkingTable(columns(scan), workingTableName(scan.getTable())), 10);
-  }
-
-  private static List<OutputColumn> columns(TableScan scan) {
-    List<OutputColumn> columns = new ArrayList<>();
-    List<SqlType> types = RelTypes.types(scan);
-    for (int i = 0; i < types.size(); i++) {
-      columns.add(new OutputColumn(scan.getRowType().getFieldNames().get(i), types.get(i)));
-    }
-    return columns;
+    return Piece.identity(
+        new WorkingTable(RelTypes.columns(scan), workingTableName(scan.getTable())), 10);
   }
 }

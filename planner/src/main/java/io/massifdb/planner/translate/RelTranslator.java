@@ -332,13 +332,8 @@ final class RelTranslator implements JoinInput.Translator {
     return false;
   }
 
-  public static Piece nothing(RelNode node) {
-    List<OutputColumn> columns = new ArrayList<>();
-    List<SqlType> types = RelTypes.types(node);
-    for (int i = 0; i < types.size(); i++) {
-      columns.add(new OutputColumn(node.getRowType().getFieldNames().get(i), types.get(i)));
-    }
-    return Piece.identity(new PhysicalPlan.Values(columns, List.of()), 1);
+  static Piece nothing(RelNode node) {
+    return Piece.identity(new PhysicalPlan.Values(RelTypes.columns(node), List.of()), 1);
   }
 
   private List<Expression> with(Filter filter, List<Expression> conditions) {
@@ -606,10 +601,7 @@ final class RelTranslator implements JoinInput.Translator {
 
   private static Piece values(Values values) {
     List<SqlType> types = RelTypes.types(values);
-    List<OutputColumn> columns = new ArrayList<>();
-    for (int i = 0; i < types.size(); i++) {
-      columns.add(new OutputColumn(values.getRowType().getFieldNames().get(i), types.get(i)));
-    }
+
     List<List<Expression>> rows = new ArrayList<>();
     for (var tuple : values.getTuples()) {
       List<Expression> row = new ArrayList<>();
@@ -618,6 +610,7 @@ final class RelTranslator implements JoinInput.Translator {
       }
       rows.add(row);
     }
-    return Piece.identity(new PhysicalPlan.Values(columns, rows), Math.max(1, rows.size()));
+    return Piece.identity(
+        new PhysicalPlan.Values(RelTypes.columns(values), rows), Math.max(1, rows.size()));
   }
 }

@@ -149,7 +149,7 @@ public final class PlParser {
         int line = in.line();
         String word = in.peek(0).quoted ? "" : in.peek(0).value;
         Command command = command(label, word);
-        lines.add(new Command.Line(line, CommandKinds.of(command, word), command));
+        lines.add(new Command.Line(line, kind(command, word), command));
       }
       in.expect(";");
     }
@@ -337,5 +337,29 @@ public final class PlParser {
       in.expect("chain");
     }
     return new Command.EndTransaction(commit, chain);
+  }
+
+  /// What the context of an error calls a command.
+  ///
+  /// @param word with which the command begins
+  private static String kind(Command command, String word) {
+    return switch (command) {
+      case Command.Block _ -> "statement block";
+      case Command.Assign _ -> "assignment";
+      case Command.Run run when !run.query().dynamic() -> "SQL statement";
+      case Command.ReturnNext _ -> "RETURN NEXT";
+      case Command.ReturnQuery _ -> "RETURN QUERY";
+      case Command.Diagnostics it -> it.stacked() ? "GET STACKED DIAGNOSTICS" : "GET DIAGNOSTICS";
+      case Command.Loop loop ->
+          switch (loop.turns()) {
+            case Command.Turns.While _ -> word.toUpperCase(Locale.ROOT);
+            case Command.Turns.Integers _ -> "FOR with integer loop variable";
+            case Command.Turns.Rows it ->
+                it.query().dynamic() ? "FOR over EXECUTE statement" : "FOR over SELECT rows";
+            case Command.Turns.CursorRows _ -> "FOR over cursor";
+            case Command.Turns.Elements _ -> "FOREACH over array";
+          };
+      default -> word.toUpperCase(Locale.ROOT);
+    };
   }
 }

@@ -1,5 +1,8 @@
 package io.massifdb.systemcatalog.statistics;
 
+import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.table.ListedTable;
+import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,5 +33,18 @@ public final class StatisticsViews {
     views.add(new MassifStatements());
     views.add(new MassifJobs());
     return views;
+  }
+
+  /// A view of one row about a mechanism that MassifDB does not have. Tools expect the row; its
+  /// figures are NULL.
+  private static final class NullRowView extends ListedTable {
+    NullRowView(String name) {
+      super(name);
+    }
+
+    @Override
+    public void fill(RowSet rows, DatabaseView database) {
+      rows.add();
+    }
   }
 }

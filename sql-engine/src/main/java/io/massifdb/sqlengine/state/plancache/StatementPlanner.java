@@ -111,9 +111,16 @@ public final class StatementPlanner {
       RunValues values) {
     CatalogSnapshot asked = catalog.noting(dependencies);
     BindContext context =
-        new BindContext(asked, databaseId, searchPath, systemTables, parameterTypes, given)
-            .withVariables(variables)
-            .withUser(user);
+        new BindContext(
+            asked,
+            databaseId,
+            searchPath,
+            systemTables,
+            parameterTypes,
+            given,
+            variables,
+            user,
+            user);
     try (Span _ = Span.child("plan")) {
       return casts(asked, databaseId)
           .during(

@@ -54,26 +54,6 @@ public record BindContext(
     this.variables = variables;
   }
 
-  /// Outside of routines.
-  public BindContext(
-      CatalogSnapshot catalog,
-      long databaseId,
-      List<String> searchPath,
-      SystemRelations systemTables,
-      List<@Nullable SqlType> parameterTypes,
-      @Nullable StoredRows stored) {
-    this(
-        catalog,
-        databaseId,
-        searchPath,
-        systemTables,
-        parameterTypes,
-        stored,
-        Variables.NONE,
-        null,
-        null);
-  }
-
   public BindContext withVariables(Variables names) {
     return new BindContext(
         catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names, user, author);
@@ -82,7 +62,8 @@ public record BindContext(
   /// Without parameters.
   public static BindContext of(
       CatalogSnapshot catalog, long databaseId, List<String> searchPath, SystemRelations system) {
-    return new BindContext(catalog, databaseId, searchPath, system, List.of(), null);
+    return new BindContext(
+        catalog, databaseId, searchPath, system, List.of(), null, Variables.NONE, null, null);
   }
 
   public static BindContext of(CatalogSnapshot catalog, long databaseId, SystemRelations system) {
@@ -92,19 +73,6 @@ public record BindContext(
   public BindContext withParameterTypes(List<@Nullable SqlType> types) {
     return new BindContext(
         catalog, databaseId, searchPath, systemTables, types, stored, variables, user, author);
-  }
-
-  public BindContext withUser(@Nullable Rights other) {
-    return new BindContext(
-        catalog,
-        databaseId,
-        searchPath,
-        systemTables,
-        parameterTypes,
-        stored,
-        variables,
-        other,
-        other);
   }
 
   public BindContext withAuthor(Rights role) {

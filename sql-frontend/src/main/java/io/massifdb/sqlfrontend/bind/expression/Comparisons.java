@@ -10,6 +10,7 @@ import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.DataTypes;
+import io.massifdb.expression.function.system.MonitoringFunctions;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
@@ -57,7 +58,7 @@ public final class Comparisons {
       return rows(symbol, requireNonNull(left.fields()), requireNonNull(right.fields()), position);
     }
     List<Value> values = List.of(left, right);
-    String name = symbol.equals("-") && LogPositions.are(left, right) ? "pg_wal_lsn_diff" : symbol;
+    String name = symbol.equals("-") && areLogPositions(left, right) ? "pg_wal_lsn_diff" : symbol;
     ResolvedFunction resolved = resolve(name, Value.types(values), position);
     binding.resolutions().noteFunction(left.source(), resolved.function());
     requireInstalled(resolved, Value.types(values), position);
@@ -229,5 +230,27 @@ public final class Comparisons {
 
   RexNode negatedIf(boolean negated, RexNode condition) {
     return negated ? not(condition) : condition;
+  }
+
+  /// Earlier releases had text in place of the type `pg_lsn`, and programs may still subtract such
+  /// texts. Other texts have no difference, so positions are told by how they are written.
+  private static boolean areLogPositions(Value left, Value right) {
+    return mayBeText(left)
+        && mayBeText(right)
+        && !(left.isUnknown() && right.isUnknown())
+        && (looksLikeLogPosition(left) || looksLikeLogPosition(right));
+  }
+
+  private static boolean mayBeText(Value value) {
+    return value.isUnknown() || value.type().kind() == TypeKind.TEXT;
+  }
+
+  private static boolean looksLikeLogPosition(Value value) {
+    return switch (value.source()) {
+      case Expr.Literal literal -> MonitoringFunctions.isPosition(literal.text());
+      case Expr.ColumnRef column -> column.parts().getLast().endsWith("_lsn");
+      case Expr.Call call -> call.name().getLast().endsWith("_lsn");
+      case null, default -> false;
+    };
   }
 }

@@ -12,16 +12,19 @@ import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.List;
 
-/// `information_schema.constraint_column_usage`: what a constraint is about; for a reference that
-/// is the referenced table.
-public final class InformationConstraintColumnUsage extends CatalogTable {
-  public InformationConstraintColumnUsage() {
+/// `information_schema.constraint_column_usage` and `constraint_table_usage`: the columns or the
+/// table that a constraint is about. For a foreign key these are the referenced ones.
+public final class InformationConstraintUsage extends CatalogTable {
+  private final boolean byColumn;
+
+  public InformationConstraintUsage(String name, boolean byColumn) {
     super(
         SystemSchemas.INFORMATION_SCHEMA,
-        "constraint_column_usage",
-        1.5,
+        name,
+        byColumn ? 1.5 : 1.2,
         SystemKey.name("constraint_name"),
         SystemKey.schema("constraint_schema"));
+    this.byColumn = byColumn;
   }
 
   @Override
@@ -40,6 +43,7 @@ public final class InformationConstraintColumnUsage extends CatalogTable {
                           constraint,
                           target,
                           reference.foreignKey().referencedColumnIds()));
+          case Check _ when !byColumn -> {}
           case KeyConstraint _, Check _ ->
               add(rows, database, constraint, table, constraint.columnIds());
         }
@@ -47,21 +51,24 @@ public final class InformationConstraintColumnUsage extends CatalogTable {
     }
   }
 
-  private static void add(
+  private void add(
       RowSet rows,
       DatabaseView database,
       ConstraintView constraint,
       TableDescriptor target,
       List<Integer> columnIds) {
-    for (int id : columnIds) {
-      rows.add()
-          .set("table_catalog", database.name())
-          .set("table_schema", database.schemaName(target.schemaId()))
-          .set("table_name", target.name())
-          .set("column_name", target.column(id).name())
-          .set("constraint_catalog", database.name())
-          .set("constraint_schema", database.schemaName(constraint.table().schemaId()))
-          .set("constraint_name", constraint.name());
+    for (int i = 0; i < (byColumn ? columnIds.size() : 1); i++) {
+      RowSet.Row row =
+          rows.add()
+              .set("table_catalog", database.name())
+              .set("table_schema", database.schemaName(target.schemaId()))
+              .set("table_name", target.name())
+              .set("constraint_catalog", database.name())
+              .set("constraint_schema", database.schemaName(constraint.table().schemaId()))
+              .set("constraint_name", constraint.name());
+      if (byColumn) {
+        row.set("column_name", target.column(columnIds.get(i)).name());
+      }
     }
   }
 }
