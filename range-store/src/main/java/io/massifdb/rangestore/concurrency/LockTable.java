@@ -469,12 +469,6 @@ final class LockTable {
     }
   }
 
-  /** Keys that the transaction holds. */
-  List<Key> heldBy(TransactionId transaction) {
-    TreeSet<Key> keys = keysOf.get(transaction);
-    return keys == null ? List.of() : List.copyOf(keys);
-  }
-
   boolean isEmpty() {
     return queues.isEmpty() && keysOf.isEmpty();
   }

@@ -55,11 +55,6 @@ public final class LocalKeys {
     return local(HISTORY_THRESHOLD, range);
   }
 
-  /** Everything that the ranges of a store know of themselves. */
-  public static KeySpan rangeStates() {
-    return KeySpan.prefix(Key.of(RANGE_STATE));
-  }
-
   /** Where all replicated state of a range lies. */
   public static List<EngineSpan> spansOf(RangeDescriptor range) {
     KeySpan keys = range.span();

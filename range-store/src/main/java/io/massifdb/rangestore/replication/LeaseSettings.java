@@ -38,10 +38,6 @@ public record LeaseSettings(Mode mode, int driftPercent, Duration stallLimit) {
     this(mode, driftPercent, STALL_LIMIT);
   }
 
-  public LeaseSettings withStallLimit(Duration limit) {
-    return new LeaseSettings(mode, driftPercent, limit);
-  }
-
   /** From the sending of what a quorum acknowledged. */
   public Duration length(Duration promise) {
     return promise.multipliedBy(100L - driftPercent).dividedBy(100);
