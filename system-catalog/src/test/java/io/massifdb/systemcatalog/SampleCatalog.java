@@ -81,7 +81,8 @@ final class SampleCatalog {
                 0,
                 0,
                 1,
-                Owner.named(OWNER)),
+                Owner.named(OWNER),
+                List.of()),
             simple(),
             oddName()),
         List.of(RoleDescriptor.superuser(10, OWNER)));

@@ -6,6 +6,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
+import io.massifdb.expression.text.Texts;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
@@ -16,27 +17,13 @@ import java.util.function.LongUnaryOperator;
 public final class DescriptorIdCodec {
   /// The fields of `descriptor.proto` that hold the id of an object. A test lists the others.
   private static final Set<String> ID_FIELDS =
-      Set.of(
-          "id",
-          "oid",
-          "database_id",
-          "schema_id",
-          "object_id",
-          "role_id",
-          "grantor_id",
-          "owner_id",
-          "owner_table_id",
-          "function_id",
-          "owned_sequence_id",
-          "referenced_table_id",
-          "table_id",
-          "parent_id",
-          "leaves_id",
-          "parent_oid",
-          "publication_id",
-          "base_domain_id",
-          "source",
-          "target");
+      Set.copyOf(
+          Texts.words(
+              """
+              id oid database_id schema_id object_id role_id grantor_id owner_id owner_table_id
+              function_id owned_sequence_id referenced_table_id table_id parent_id leaves_id
+              parent_oid publication_id base_domain_id source target
+              """));
 
   private DescriptorIdCodec() {}
 

@@ -3,6 +3,7 @@ package io.massifdb.catalog.codec;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.DatabaseLimits;
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -11,13 +12,16 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.TableReplication;
+import io.massifdb.catalog.descriptor.TableTriggers;
 import io.massifdb.catalog.descriptor.ZoneConfiguration;
 import io.massifdb.catalog.grant.DefaultPrivileges;
 import io.massifdb.catalog.grant.Membership;
@@ -43,6 +47,13 @@ import org.jspecify.annotations.Nullable;
 /// database or role may be missing.
 final class LegacyDescriptors {
   static final byte ENCODING = 3;
+
+  /// Format 2 stored VALID UNTIL and the limits of a database among the settings, under this id.
+  private static final long NO_DATABASE = -1;
+
+  private static final String VALID_UNTIL = "massif.valid_until";
+  private static final String ALLOW_CONNECTIONS = "massif.allow_connections";
+  private static final String CONNECTION_LIMIT = "massif.connection_limit";
 
   private LegacyDescriptors() {}
 
@@ -92,10 +103,10 @@ final class LegacyDescriptors {
         Owner.named(owner),
         privileges,
         version,
-        LegacyLoginAttributes.settings(stored),
+        settings(stored),
         laterList(LegacyDescriptors::readDefaults, in),
         new UserCasts(laterList(LegacyDescriptors::readCast, in)),
-        LegacyLoginAttributes.limits(stored),
+        limits(stored),
         List.of(),
         Installations.NONE,
         ZoneConfiguration.INHERITED,
@@ -116,8 +127,11 @@ final class LegacyDescriptors {
         in.available() == 0
             ? TableProperties.CheckOption.NONE
             : TableProperties.CheckOption.valueOf(requiredText(in)),
+        RowSecurity.NONE,
+        TableTriggers.NONE,
         TableReplication.NONE,
-        ZoneConfiguration.INHERITED);
+        ZoneConfiguration.INHERITED,
+        Partitioning.NONE);
   }
 
   private static DefaultSetting readSetting(DataInputStream in) throws IOException {
@@ -191,7 +205,11 @@ final class LegacyDescriptors {
         text(in),
         in.readInt(),
         in.readBoolean(),
-        in.readBoolean());
+        ForeignKey.Timing.NOT_DEFERRABLE,
+        in.readBoolean(),
+        null,
+        false,
+        List.of());
   }
 
   private static CheckConstraint readCheck(DataInputStream in) throws IOException {
@@ -266,8 +284,8 @@ final class LegacyDescriptors {
         verifier,
         memberOf,
         version,
-        LegacyLoginAttributes.settings(stored),
-        LegacyLoginAttributes.validUntil(stored),
+        settings(stored),
+        validUntil(stored),
         false,
         false);
   }
@@ -304,5 +322,30 @@ final class LegacyDescriptors {
   /// A list at the end that descriptors of earlier builds do not have.
   private static <T> List<T> laterList(Reading<T> reading, DataInputStream in) throws IOException {
     return in.available() == 0 ? List.of() : list(reading, in);
+  }
+
+  /// The real settings among the stored ones.
+  private static List<DefaultSetting> settings(List<DefaultSetting> stored) {
+    return DefaultSetting.with(stored, NO_DATABASE, null, null);
+  }
+
+  private static @Nullable Long validUntil(List<DefaultSetting> stored) {
+    String micros = attribute(stored, VALID_UNTIL);
+    return micros == null ? null : Long.valueOf(micros);
+  }
+
+  private static DatabaseLimits limits(List<DefaultSetting> stored) {
+    String connections = attribute(stored, CONNECTION_LIMIT);
+    return new DatabaseLimits(
+        !"false".equals(attribute(stored, ALLOW_CONNECTIONS)),
+        connections == null ? -1 : Integer.parseInt(connections));
+  }
+
+  private static @Nullable String attribute(List<DefaultSetting> stored, String name) {
+    return stored.stream()
+        .filter(it -> it.databaseId() == NO_DATABASE && it.name().equals(name))
+        .map(DefaultSetting::value)
+        .findFirst()
+        .orElse(null);
   }
 }

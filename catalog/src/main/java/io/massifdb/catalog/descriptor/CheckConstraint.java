@@ -25,32 +25,19 @@ public record CheckConstraint(
     return edit(copy -> copy.name = newName);
   }
 
-  public CheckConstraint withExpression(String newExpressionSql) {
-    return edit(copy -> copy.expressionSql = newExpressionSql);
-  }
-
   public CheckConstraint withValidated(boolean newValidated) {
     return edit(copy -> copy.validated = newValidated);
   }
 
   private CheckConstraint edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    String name;
-    String expressionSql;
-    List<Integer> columnIds;
-    boolean validated;
-
-    Builder(CheckConstraint from) {
-      name = from.name;
-      expressionSql = from.expressionSql;
-      columnIds = from.columnIds;
-      validated = from.validated;
-    }
+  private final class Builder {
+    String name = name();
+    boolean validated = validated();
 
     CheckConstraint build() {
       return new CheckConstraint(name, expressionSql, columnIds, validated);

@@ -135,37 +135,23 @@ public record ColumnDescriptor(
   }
 
   private ColumnDescriptor edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    int id;
-    String name;
-    SqlType type;
-    boolean nullable;
-    @Nullable String defaultSql;
-    boolean hidden;
-    SchemaState state;
-    long ownedSequenceId;
-    Filling filling;
-    @Nullable String missing;
-    String codePointCollation;
-
-    Builder(ColumnDescriptor from) {
-      id = from.id;
-      name = from.name;
-      type = from.type;
-      nullable = from.nullable;
-      defaultSql = from.defaultSql;
-      hidden = from.hidden;
-      state = from.state;
-      ownedSequenceId = from.ownedSequenceId;
-      filling = from.filling;
-      missing = from.missing;
-      codePointCollation = from.codePointCollation;
-    }
+  private final class Builder {
+    int id = id();
+    String name = name();
+    SqlType type = type();
+    boolean nullable = nullable();
+    @Nullable String defaultSql = defaultSql();
+    boolean hidden = hidden();
+    SchemaState state = state();
+    long ownedSequenceId = ownedSequenceId();
+    Filling filling = filling();
+    @Nullable String missing = missing();
+    String codePointCollation = codePointCollation();
 
     ColumnDescriptor build() {
       return new ColumnDescriptor(

@@ -60,80 +60,47 @@ public record DatabaseDescriptor(
   }
 
   public DatabaseDescriptor withOwner(Owner newOwner) {
-    return edit(copy -> {
-      copy.owner = newOwner;
-      copy.version = version + 1;
-    });
+    return next(copy -> copy.owner = newOwner);
   }
 
   public DatabaseDescriptor withName(String newName) {
-    return edit(copy -> {
-      copy.name = newName;
-      copy.version = version + 1;
-    });
+    return next(copy -> copy.name = newName);
   }
 
   public DatabaseDescriptor withPrivileges(List<Privilege> newPrivileges) {
-    return edit(copy -> {
-      copy.privileges = newPrivileges;
-      copy.version = version + 1;
-    });
+    return next(copy -> copy.privileges = newPrivileges);
   }
 
   public DatabaseDescriptor withSettings(List<DefaultSetting> newSettings) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.settings = newSettings;
-    });
+    return next(copy -> copy.settings = newSettings);
   }
 
   public DatabaseDescriptor withDefaultPrivileges(List<DefaultPrivileges> newDefaults) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.defaultPrivileges = newDefaults;
-    });
+    return next(copy -> copy.defaultPrivileges = newDefaults);
   }
 
   public DatabaseDescriptor withCasts(UserCasts newCasts) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.casts = newCasts;
-    });
+    return next(copy -> copy.casts = newCasts);
   }
 
   public DatabaseDescriptor withLimits(DatabaseLimits newLimits) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.limits = newLimits;
-    });
+    return next(copy -> copy.limits = newLimits);
   }
 
   public DatabaseDescriptor withZone(ZoneConfiguration newZone) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.zone = newZone;
-    });
+    return next(copy -> copy.zone = newZone);
   }
 
   public DatabaseDescriptor withLanguages(LanguagePrivileges newLanguages) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.languages = newLanguages;
-    });
+    return next(copy -> copy.languages = newLanguages);
   }
 
   public DatabaseDescriptor withInstallations(Installations newInstallations) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.installations = newInstallations;
-    });
+    return next(copy -> copy.installations = newInstallations);
   }
 
   public DatabaseDescriptor withPublications(List<Publication> newPublications) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.publications = newPublications;
-    });
+    return next(copy -> copy.publications = newPublications);
   }
 
   @Override
@@ -141,42 +108,30 @@ public record DatabaseDescriptor(
     return edit(copy -> copy.version = newVersion);
   }
 
+  /// Returns the next version, with the change.
+  private DatabaseDescriptor next(Consumer<Builder> change) {
+    return edit(change.andThen(copy -> copy.version = version + 1));
+  }
+
   private DatabaseDescriptor edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    long id;
-    String name;
-    Owner owner;
-    List<Privilege> privileges;
-    long version;
-    List<DefaultSetting> settings;
-    List<DefaultPrivileges> defaultPrivileges;
-    UserCasts casts;
-    DatabaseLimits limits;
-    List<Publication> publications;
-    Installations installations;
-    ZoneConfiguration zone;
-    LanguagePrivileges languages;
-
-    Builder(DatabaseDescriptor from) {
-      id = from.id;
-      name = from.name;
-      owner = from.owner;
-      privileges = from.privileges;
-      version = from.version;
-      settings = from.settings;
-      defaultPrivileges = from.defaultPrivileges;
-      casts = from.casts;
-      limits = from.limits;
-      publications = from.publications;
-      installations = from.installations;
-      zone = from.zone;
-      languages = from.languages;
-    }
+  private final class Builder {
+    String name = name();
+    Owner owner = owner();
+    List<Privilege> privileges = privileges();
+    long version = version();
+    List<DefaultSetting> settings = settings();
+    List<DefaultPrivileges> defaultPrivileges = defaultPrivileges();
+    UserCasts casts = casts();
+    DatabaseLimits limits = limits();
+    List<Publication> publications = publications();
+    Installations installations = installations();
+    ZoneConfiguration zone = zone();
+    LanguagePrivileges languages = languages();
 
     DatabaseDescriptor build() {
       return new DatabaseDescriptor(

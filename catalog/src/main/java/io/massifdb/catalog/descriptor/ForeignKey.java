@@ -79,37 +79,18 @@ public record ForeignKey(
   }
 
   private ForeignKey edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    long oid;
-    String name;
-    List<Integer> columnIds;
-    long referencedTableId;
-    List<Integer> referencedColumnIds;
-    Action onDelete;
-    Action onUpdate;
-    boolean matchFull;
-    Timing timing;
-    boolean validated;
-    List<Integer> setOnDelete;
-
-    Builder(ForeignKey from) {
-      oid = from.oid;
-      name = from.name;
-      columnIds = from.columnIds;
-      referencedTableId = from.referencedTableId;
-      referencedColumnIds = from.referencedColumnIds;
-      onDelete = from.onDelete;
-      onUpdate = from.onUpdate;
-      matchFull = from.matchFull;
-      timing = from.timing;
-      validated = from.validated;
-      setOnDelete = from.setOnDelete;
-    }
+  private final class Builder {
+    String name = name();
+    List<Integer> columnIds = columnIds();
+    List<Integer> referencedColumnIds = referencedColumnIds();
+    Timing timing = timing();
+    boolean validated = validated();
+    List<Integer> setOnDelete = setOnDelete();
 
     ForeignKey build() {
       return new ForeignKey(

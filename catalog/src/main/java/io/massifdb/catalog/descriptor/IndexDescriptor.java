@@ -72,68 +72,7 @@ public record IndexDescriptor(
         0,
         false,
         ForeignKey.Timing.NOT_DEFERRABLE,
-        false);
-  }
-
-  /// Not deferrable.
-  public IndexDescriptor(
-      int id,
-      long oid,
-      String name,
-      boolean unique,
-      List<IndexColumn> columns,
-      List<Integer> storedColumnIds,
-      SchemaState state,
-      boolean constraint,
-      @Nullable String predicateSql,
-      int conditionColumnId,
-      boolean primaryKey,
-      boolean nullsNotDistinct) {
-    this(
-        id,
-        oid,
-        name,
-        unique,
-        columns,
-        storedColumnIds,
-        state,
-        constraint,
-        predicateSql,
-        conditionColumnId,
-        primaryKey,
-        ForeignKey.Timing.NOT_DEFERRABLE,
-        nullsNotDistinct);
-  }
-
-  /// An ordered index.
-  public IndexDescriptor(
-      int id,
-      long oid,
-      String name,
-      boolean unique,
-      List<IndexColumn> columns,
-      List<Integer> storedColumnIds,
-      SchemaState state,
-      boolean constraint,
-      @Nullable String predicateSql,
-      int conditionColumnId,
-      boolean primaryKey,
-      ForeignKey.Timing timing,
-      boolean nullsNotDistinct) {
-    this(
-        id,
-        oid,
-        name,
-        unique,
-        columns,
-        storedColumnIds,
-        state,
-        constraint,
-        predicateSql,
-        conditionColumnId,
-        primaryKey,
-        timing,
-        nullsNotDistinct,
+        false,
         null,
         false,
         List.of());
@@ -244,47 +183,28 @@ public record IndexDescriptor(
   }
 
   private IndexDescriptor edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    int id;
-    long oid;
-    String name;
-    boolean unique;
-    List<IndexColumn> columns;
-    List<Integer> storedColumnIds;
-    SchemaState state;
-    boolean constraint;
-    @Nullable String predicateSql;
-    int conditionColumnId;
-    boolean primaryKey;
-    ForeignKey.Timing timing;
-    boolean nullsNotDistinct;
-    @Nullable IndexMethod method;
-    boolean predicateChanged;
-    List<String> originalColumnNames;
-
-    Builder(IndexDescriptor from) {
-      id = from.id;
-      oid = from.oid;
-      name = from.name;
-      unique = from.unique;
-      columns = from.columns;
-      storedColumnIds = from.storedColumnIds;
-      state = from.state;
-      constraint = from.constraint;
-      predicateSql = from.predicateSql;
-      conditionColumnId = from.conditionColumnId;
-      primaryKey = from.primaryKey;
-      timing = from.timing;
-      nullsNotDistinct = from.nullsNotDistinct;
-      method = from.method;
-      predicateChanged = from.predicateChanged;
-      originalColumnNames = from.originalColumnNames;
-    }
+  private final class Builder {
+    int id = id();
+    long oid = oid();
+    String name = name();
+    boolean unique = unique();
+    List<IndexColumn> columns = columns();
+    List<Integer> storedColumnIds = storedColumnIds();
+    SchemaState state = state();
+    boolean constraint = constraint();
+    @Nullable String predicateSql = predicateSql();
+    int conditionColumnId = conditionColumnId();
+    boolean primaryKey = primaryKey();
+    ForeignKey.Timing timing = timing();
+    boolean nullsNotDistinct = nullsNotDistinct();
+    @Nullable IndexMethod method = method();
+    boolean predicateChanged = predicateChanged();
+    List<String> originalColumnNames = originalColumnNames();
 
     IndexDescriptor build() {
       return new IndexDescriptor(

@@ -94,24 +94,15 @@ public record RoleDescriptor(
   }
 
   public RoleDescriptor withMemberOf(List<Membership> memberships) {
-    return edit(copy -> {
-      copy.memberOf = memberships;
-      copy.version = version + 1;
-    });
+    return next(copy -> copy.memberOf = memberships);
   }
 
   public RoleDescriptor withName(String newName) {
-    return edit(copy -> {
-      copy.name = newName;
-      copy.version = version + 1;
-    });
+    return next(copy -> copy.name = newName);
   }
 
   public RoleDescriptor withSettings(List<DefaultSetting> newSettings) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.settings = newSettings;
-    });
+    return next(copy -> copy.settings = newSettings);
   }
 
   @Override
@@ -119,46 +110,23 @@ public record RoleDescriptor(
     return edit(copy -> copy.version = newVersion);
   }
 
+  /// Returns the next version, with the change.
+  private RoleDescriptor next(Consumer<Builder> change) {
+    return edit(change.andThen(copy -> copy.version = version + 1));
+  }
+
   private RoleDescriptor edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    long id;
-    String name;
-    boolean login;
-    boolean superuser;
-    boolean createDatabase;
-    boolean createRole;
-    boolean inherit;
-    int connectionLimit;
-    @Nullable String scramVerifier;
-    List<Membership> memberOf;
-    long version;
-    List<DefaultSetting> settings;
-    @Nullable Long validUntil;
-    boolean replication;
-    boolean bypassRowSecurity;
-
-    Builder(RoleDescriptor from) {
-      id = from.id;
-      name = from.name;
-      login = from.login;
-      superuser = from.superuser;
-      createDatabase = from.createDatabase;
-      createRole = from.createRole;
-      inherit = from.inherit;
-      connectionLimit = from.connectionLimit;
-      scramVerifier = from.scramVerifier;
-      memberOf = from.memberOf;
-      version = from.version;
-      settings = from.settings;
-      validUntil = from.validUntil;
-      replication = from.replication;
-      bypassRowSecurity = from.bypassRowSecurity;
-    }
+  private final class Builder {
+    String name = name();
+    @Nullable String scramVerifier = scramVerifier();
+    List<Membership> memberOf = memberOf();
+    long version = version();
+    List<DefaultSetting> settings = settings();
 
     RoleDescriptor build() {
       return new RoleDescriptor(

@@ -10,6 +10,7 @@ import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -105,94 +106,40 @@ public record RoutineDescriptor(
 
   @Override
   public RoutineDescriptor withVersion(long newVersion) {
-    return new RoutineDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        newVersion,
-        owner,
-        privileges,
-        kind,
-        parameters,
-        result,
-        returnsSet,
-        body,
-        options,
-        comment);
+    return edit(copy -> copy.version = newVersion);
   }
 
   public RoutineDescriptor withName(long newSchemaId, String newName) {
-    return new RoutineDescriptor(
-        id,
-        databaseId,
-        newSchemaId,
-        newName,
-        version + 1,
-        owner,
-        privileges,
-        kind,
-        parameters,
-        result,
-        returnsSet,
-        body,
-        options,
-        comment);
+    return next(copy -> {
+      copy.schemaId = newSchemaId;
+      copy.name = newName;
+    });
   }
 
   public RoutineDescriptor withOwner(Owner newOwner) {
-    return with(newOwner, privileges, options, comment);
+    return next(copy -> copy.owner = newOwner);
   }
 
   public RoutineDescriptor withPrivileges(List<Privilege> newPrivileges) {
-    return with(owner, newPrivileges, options, comment);
+    return next(copy -> copy.privileges = newPrivileges);
   }
 
   public RoutineDescriptor withOptions(RoutineOptions newOptions) {
-    return with(owner, privileges, newOptions, comment);
+    return next(copy -> copy.options = newOptions);
   }
 
   public RoutineDescriptor withComment(@Nullable String text) {
-    return with(owner, privileges, options, text);
-  }
-
-  private RoutineDescriptor with(
-      Owner newOwner, List<Privilege> granted, RoutineOptions newOptions, @Nullable String text) {
-    return new RoutineDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        version + 1,
-        newOwner,
-        granted,
-        kind,
-        parameters,
-        result,
-        returnsSet,
-        body,
-        newOptions,
-        text);
+    return next(copy -> copy.comment = text);
   }
 
   /// Of the same version.
   public RoutineDescriptor withDefinition(
       List<RoutineParameter> newParameters, SqlType newResult, RoutineBody newBody) {
-    return new RoutineDescriptor(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        version,
-        owner,
-        privileges,
-        kind,
-        newParameters,
-        newResult,
-        returnsSet,
-        newBody,
-        options,
-        comment);
+    return edit(copy -> {
+      copy.parameters = newParameters;
+      copy.result = newResult;
+      copy.body = newBody;
+    });
   }
 
   /// Of the same version.
@@ -207,5 +154,47 @@ public record RoutineDescriptor(
         Each.map(parameters, it -> it.withType(change.apply(it.type()))),
         change.apply(result),
         parts == null ? body : body.withAggregate(parts.withState(change.apply(parts.state()))));
+  }
+
+  /// Returns the next version, with the change.
+  private RoutineDescriptor next(Consumer<Builder> change) {
+    return edit(change.andThen(copy -> copy.version = version + 1));
+  }
+
+  private RoutineDescriptor edit(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    change.accept(copy);
+    return copy.build();
+  }
+
+  private final class Builder {
+    long schemaId = schemaId();
+    String name = name();
+    long version = version();
+    Owner owner = owner();
+    List<Privilege> privileges = privileges();
+    List<RoutineParameter> parameters = parameters();
+    SqlType result = result();
+    RoutineBody body = body();
+    RoutineOptions options = options();
+    @Nullable String comment = comment();
+
+    RoutineDescriptor build() {
+      return new RoutineDescriptor(
+          id,
+          databaseId,
+          schemaId,
+          name,
+          version,
+          owner,
+          privileges,
+          kind,
+          parameters,
+          result,
+          returnsSet,
+          body,
+          options,
+          comment);
+    }
   }
 }

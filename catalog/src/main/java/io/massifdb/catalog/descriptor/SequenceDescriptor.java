@@ -38,52 +38,29 @@ public record SequenceDescriptor(
     }
   }
 
-  /// A sequence on which nothing was granted.
-  public SequenceDescriptor(
-      long id,
-      long databaseId,
-      long schemaId,
-      String name,
-      long start,
-      long increment,
-      long minimum,
-      long maximum,
-      long cache,
-      boolean cycle,
-      long ownerTableId,
-      int ownerColumnId,
-      long version,
-      Owner owner) {
-    this(
-        id,
-        databaseId,
-        schemaId,
-        name,
-        start,
-        increment,
-        minimum,
-        maximum,
-        cache,
-        cycle,
-        ownerTableId,
-        ownerColumnId,
-        version,
-        owner,
-        List.of());
-  }
-
   public SequenceDescriptor withPrivileges(List<Privilege> newPrivileges) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.privileges = newPrivileges;
-    });
+    return next(copy -> copy.privileges = newPrivileges);
   }
 
   /// What CREATE SEQUENCE without options makes.
   public static SequenceDescriptor ascending(
       long id, long databaseId, long schemaId, String name, Owner owner) {
     return new SequenceDescriptor(
-        id, databaseId, schemaId, name, 1, 1, 1, Long.MAX_VALUE, 0, false, 0, 0, 1, owner);
+        id,
+        databaseId,
+        schemaId,
+        name,
+        1,
+        1,
+        1,
+        Long.MAX_VALUE,
+        0,
+        false,
+        0,
+        0,
+        1,
+        owner,
+        List.of());
   }
 
   /// The same sequence, at its start: the state belongs to the id.
@@ -99,24 +76,15 @@ public record SequenceDescriptor(
   }
 
   public SequenceDescriptor withSchema(long newSchemaId) {
-    return edit(copy -> {
-      copy.schemaId = newSchemaId;
-      copy.version = version + 1;
-    });
+    return next(copy -> copy.schemaId = newSchemaId);
   }
 
   public SequenceDescriptor withName(String newName) {
-    return edit(copy -> {
-      copy.name = newName;
-      copy.version = version + 1;
-    });
+    return next(copy -> copy.name = newName);
   }
 
   public SequenceDescriptor withOwner(Owner newOwner) {
-    return edit(copy -> {
-      copy.version = version + 1;
-      copy.owner = newOwner;
-    });
+    return next(copy -> copy.owner = newOwner);
   }
 
   @Override
@@ -124,46 +92,26 @@ public record SequenceDescriptor(
     return edit(copy -> copy.version = newVersion);
   }
 
+  /// Returns the next version, with the change.
+  private SequenceDescriptor next(Consumer<Builder> change) {
+    return edit(change.andThen(copy -> copy.version = version + 1));
+  }
+
   private SequenceDescriptor edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    long id;
-    long databaseId;
-    long schemaId;
-    String name;
-    long start;
-    long increment;
-    long minimum;
-    long maximum;
-    long cache;
-    boolean cycle;
-    long ownerTableId;
-    int ownerColumnId;
-    long version;
-    Owner owner;
-    List<Privilege> privileges;
-
-    Builder(SequenceDescriptor from) {
-      id = from.id;
-      databaseId = from.databaseId;
-      schemaId = from.schemaId;
-      name = from.name;
-      start = from.start;
-      increment = from.increment;
-      minimum = from.minimum;
-      maximum = from.maximum;
-      cache = from.cache;
-      cycle = from.cycle;
-      ownerTableId = from.ownerTableId;
-      ownerColumnId = from.ownerColumnId;
-      version = from.version;
-      owner = from.owner;
-      privileges = from.privileges;
-    }
+  private final class Builder {
+    long id = id();
+    long schemaId = schemaId();
+    String name = name();
+    long ownerTableId = ownerTableId();
+    int ownerColumnId = ownerColumnId();
+    long version = version();
+    Owner owner = owner();
+    List<Privilege> privileges = privileges();
 
     SequenceDescriptor build() {
       return new SequenceDescriptor(

@@ -289,11 +289,6 @@ public record TableDescriptor(
     return index.id() == primary.id() && hasImplicitKey() ? "row number" : index.name();
   }
 
-  /// The same table under another id, with no rows of its own.
-  public TableDescriptor withId(long newId) {
-    return edit(copy -> copy.id = newId);
-  }
-
   @Override
   public TableDescriptor withVersion(long newVersion) {
     return edit(copy -> copy.version = newVersion);
@@ -480,47 +475,26 @@ public record TableDescriptor(
   }
 
   private TableDescriptor edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    long id;
-    long databaseId;
-    long schemaId;
-    String name;
-    Kind kind;
-    List<ColumnDescriptor> columns;
-    IndexDescriptor primary;
-    List<IndexDescriptor> indexes;
-    List<CheckConstraint> checks;
-    List<ForeignKey> foreignKeys;
-    int nextColumnId;
-    int nextIndexId;
-    long version;
-    @Nullable String viewSql;
-    Owner owner;
-    TableProperties properties;
-
-    Builder(TableDescriptor from) {
-      id = from.id;
-      databaseId = from.databaseId;
-      schemaId = from.schemaId;
-      name = from.name;
-      kind = from.kind;
-      columns = from.columns;
-      primary = from.primary;
-      indexes = from.indexes;
-      checks = from.checks;
-      foreignKeys = from.foreignKeys;
-      nextColumnId = from.nextColumnId;
-      nextIndexId = from.nextIndexId;
-      version = from.version;
-      viewSql = from.viewSql;
-      owner = from.owner;
-      properties = from.properties;
-    }
+  private final class Builder {
+    long schemaId = schemaId();
+    String name = name();
+    Kind kind = kind();
+    List<ColumnDescriptor> columns = columns();
+    IndexDescriptor primary = primary();
+    List<IndexDescriptor> indexes = indexes();
+    List<CheckConstraint> checks = checks();
+    List<ForeignKey> foreignKeys = foreignKeys();
+    int nextColumnId = nextColumnId();
+    int nextIndexId = nextIndexId();
+    long version = version();
+    @Nullable String viewSql = viewSql();
+    Owner owner = owner();
+    TableProperties properties = properties();
 
     TableDescriptor build() {
       return new TableDescriptor(

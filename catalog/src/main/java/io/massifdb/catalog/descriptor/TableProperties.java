@@ -43,28 +43,6 @@ public record TableProperties(
           ZoneConfiguration.INHERITED,
           Partitioning.NONE);
 
-  /// Of a release before triggers.
-  public TableProperties(
-      OnCommit onCommit,
-      boolean populated,
-      List<Comment> comments,
-      List<Privilege> privileges,
-      CheckOption checkOption,
-      TableReplication replication,
-      ZoneConfiguration zone) {
-    this(
-        onCommit,
-        populated,
-        comments,
-        privileges,
-        checkOption,
-        RowSecurity.NONE,
-        TableTriggers.NONE,
-        replication,
-        zone,
-        Partitioning.NONE);
-  }
-
   public TableProperties {
     comments = List.copyOf(comments);
     privileges = List.copyOf(privileges);
@@ -108,17 +86,7 @@ public record TableProperties(
     if (text != null) {
       changed.add(new Comment(on, name, text));
     }
-    return new TableProperties(
-        onCommit,
-        populated,
-        changed,
-        privileges,
-        checkOption,
-        security,
-        triggers,
-        replication,
-        zone,
-        partitioning);
+    return edit(copy -> copy.comments = changed);
   }
 
   public TableProperties withSecurity(RowSecurity newSecurity) {
@@ -154,35 +122,22 @@ public record TableProperties(
   }
 
   private TableProperties edit(Consumer<Builder> change) {
-    Builder copy = new Builder(this);
+    Builder copy = new Builder();
     change.accept(copy);
     return copy.build();
   }
 
-  private static final class Builder {
-    OnCommit onCommit;
-    boolean populated;
-    List<Comment> comments;
-    List<Privilege> privileges;
-    CheckOption checkOption;
-    RowSecurity security;
-    TableTriggers triggers;
-    TableReplication replication;
-    ZoneConfiguration zone;
-    Partitioning partitioning;
-
-    Builder(TableProperties from) {
-      onCommit = from.onCommit;
-      populated = from.populated;
-      comments = from.comments;
-      privileges = from.privileges;
-      checkOption = from.checkOption;
-      security = from.security;
-      triggers = from.triggers;
-      replication = from.replication;
-      zone = from.zone;
-      partitioning = from.partitioning;
-    }
+  private final class Builder {
+    OnCommit onCommit = onCommit();
+    boolean populated = populated();
+    List<Comment> comments = comments();
+    List<Privilege> privileges = privileges();
+    CheckOption checkOption = checkOption();
+    RowSecurity security = security();
+    TableTriggers triggers = triggers();
+    TableReplication replication = replication();
+    ZoneConfiguration zone = zone();
+    Partitioning partitioning = partitioning();
 
     TableProperties build() {
       return new TableProperties(

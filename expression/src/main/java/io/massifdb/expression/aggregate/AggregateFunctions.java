@@ -1,7 +1,9 @@
 package io.massifdb.expression.aggregate;
 
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
@@ -13,28 +15,11 @@ import java.util.function.BinaryOperator;
 /// The aggregates: what they take and give, and which accumulator computes them.
 public final class AggregateFunctions {
   private static final List<String> ORDERED =
-      List.of(
-          "int2",
-          "int4",
-          "int8",
-          "numeric",
-          "float4",
-          "float8",
-          "text",
-          "bpchar",
-          "date",
-          "time",
-          "timetz",
-          "pg_lsn",
-          "timestamp",
-          "timestamptz",
-          "interval",
-          "oid",
-          "anyarray",
-          "anyenum",
-          "bytea",
-          "uuid",
-          "inet");
+      Texts.words(
+          """
+          int2 int4 int8 numeric float4 float8 text bpchar date time timetz pg_lsn timestamp
+          timestamptz interval oid anyarray anyenum bytea uuid inet
+          """);
 
   private AggregateFunctions() {}
 
@@ -42,12 +27,7 @@ public final class AggregateFunctions {
     registry.mergeable("count() int8", (_, _) -> new CountAccumulator(false));
     registry.mergeable("count(any) int8", (_, _) -> new CountAccumulator(true));
     registerSums(registry);
-    for (String type : ORDERED) {
-      registry.mergeable(
-          "min(" + type + ") " + type, (_, result) -> new ExtremeAccumulator(result, false));
-      registry.mergeable(
-          "max(" + type + ") " + type, (_, result) -> new ExtremeAccumulator(result, true));
-    }
+    ORDERED.forEach(type -> registerExtremes(registry, type));
     for (String name : List.of("bool_and", "every")) {
       registry.mergeable(
           name + "(bool) bool",
@@ -75,6 +55,18 @@ public final class AggregateFunctions {
     registerSpread(registry);
     registerPairs(registry);
     registerOrderedSets(registry);
+  }
+
+  /// Registers `min` and `max` of a type that has an order. Of equal values the first is kept.
+  public static void registerExtremes(FunctionRegistry registry, String type) {
+    for (int sign : new int[] {-1, 1}) {
+      registry.mergeable(
+          (sign < 0 ? "min(" : "max(") + type + ") " + type,
+          (_, result) ->
+              fold(
+                  result,
+                  (a, b) -> Integer.signum(Comparisons.compare(b, a, result)) == sign ? b : a));
+    }
   }
 
   /// An aggregate that combines the values that are not NULL by an associative step.

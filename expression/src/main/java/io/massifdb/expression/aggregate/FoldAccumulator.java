@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An aggregate whose state is a value of its result type and whose step is an associative
 /// operator: bool_and, bit_or, sum of intervals. NULLs are left out.
-class FoldAccumulator extends BoxedAccumulator<Object> {
+final class FoldAccumulator extends BoxedAccumulator<Object> {
   private final SqlType type;
   private final BinaryOperator<Object> step;
 

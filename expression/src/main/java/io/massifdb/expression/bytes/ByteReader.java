@@ -6,7 +6,10 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Supplier;
 
 /// Reads what [ByteWriter] wrote; bytes that end too early are XX001.
 public final class ByteReader {
@@ -129,5 +132,14 @@ public final class ByteReader {
     int length = readCount();
     int at = advance(length);
     return new String(buffer, at, length, StandardCharsets.UTF_8);
+  }
+
+  /// Reads what [ByteWriter#writeList] wrote.
+  public <T> List<T> readList(Supplier<T> element) {
+    List<T> list = new ArrayList<>();
+    for (int count = readCount(); count > 0; count--) {
+      list.add(element.get());
+    }
+    return list;
   }
 }

@@ -6,6 +6,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Growing buffer of bytes, big-endian.
 public final class ByteWriter {
@@ -121,5 +122,11 @@ public final class ByteWriter {
     for (int i = position; i < size; i++) {
       buffer[i] = (byte) ~buffer[i];
     }
+  }
+
+  /// Writes the number of elements, and lets the consumer write each.
+  public <T> void writeList(List<T> list, Consumer<T> element) {
+    writeVarint(list.size());
+    list.forEach(element);
   }
 }

@@ -11,16 +11,6 @@ public record RowLayout(List<RowColumn> columns) {
     columns = List.copyOf(columns);
   }
 
-  /// Place of the column with this id.
-  public int indexOf(int columnId) {
-    for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).id() == columnId) {
-        return i;
-      }
-    }
-    throw new AssertionError("no column with id " + columnId);
-  }
-
   public int size() {
     return columns.size();
   }

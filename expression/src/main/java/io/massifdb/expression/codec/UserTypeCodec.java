@@ -10,7 +10,6 @@ import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The definitions of users' types in programs and batches: whoever runs them knows no catalog.
@@ -128,11 +127,8 @@ final class UserTypeCodec {
     int oid = in.readCount();
     int arrayOid = in.readCount();
     String name = in.readString();
-    int count = in.readCount();
-    List<RowType.Field> fields = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      fields.add(new RowType.Field(in.readString(), DatumCodec.readType(in)));
-    }
+    List<RowType.Field> fields =
+        in.readList(() -> new RowType.Field(in.readString(), DatumCodec.readType(in)));
     return new RowType(oid, arrayOid, name, fields);
   }
 
@@ -151,11 +147,8 @@ final class UserTypeCodec {
     int oid = in.readCount();
     int arrayOid = in.readCount();
     String name = in.readString();
-    int count = in.readCount();
-    List<EnumType.Label> labels = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      labels.add(new EnumType.Label(in.readString(), in.readSigned()));
-    }
+    List<EnumType.Label> labels =
+        in.readList(() -> new EnumType.Label(in.readString(), in.readSigned()));
     return new EnumType(oid, arrayOid, name, labels);
   }
 
@@ -180,11 +173,9 @@ final class UserTypeCodec {
     String name = in.readString();
     SqlType base = DatumCodec.readType(in);
     boolean notNull = in.readByte() != 0;
-    int count = in.readCount();
-    List<DomainType.Check> checks = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      checks.add(new DomainType.Check(in.readString(), in.readString(), ExpressionCodec.read(in)));
-    }
+    List<DomainType.Check> checks =
+        in.readList(
+            () -> new DomainType.Check(in.readString(), in.readString(), ExpressionCodec.read(in)));
     return new DomainType(oid, arrayOid, name, base, notNull, null, checks);
   }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.expression.collation;
 
+import com.ibm.icu.lang.UCharacter;
+import com.ibm.icu.util.ULocale;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.List;
@@ -65,14 +67,14 @@ public record Collation(
   }
 
   public String lower(String text) {
-    return IcuCase.lower(text, locale);
+    return UCharacter.toLowerCase(new ULocale(locale), text);
   }
 
   public String upper(String text) {
-    return IcuCase.upper(text, locale);
+    return UCharacter.toUpperCase(new ULocale(locale), text);
   }
 
   public String title(String text) {
-    return IcuCase.title(text, locale);
+    return UCharacter.toTitleCase(new ULocale(locale), text, null);
   }
 }

@@ -2,6 +2,7 @@ package io.massifdb.expression.datetime;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -52,7 +53,7 @@ public final class DateTimeText {
       } else if (isDigit(c) || isLetter(c) || c == '.') {
         Kind kind = isLetter(c) ? word() : numeric();
         tokens.add(new Token(kind, text.substring(start, at)));
-      } else if (isSpace(c) || (c > ' ' && c < 127)) {
+      } else if (Texts.isSpace(c) || (c > ' ' && c < 127)) {
         at++;
       } else {
         throw invalid();
@@ -106,7 +107,7 @@ public final class DateTimeText {
 
   private Token signed() {
     char sign = text.charAt(at++);
-    skip(DateTimeText::isSpace);
+    skip(Texts::isSpace);
     int start = at;
     boolean numeric = isDigit(peek());
     skip(numeric ? c -> isDigit(c) || ":.-".indexOf(c) >= 0 : DateTimeText::isLetter);
@@ -128,10 +129,6 @@ public final class DateTimeText {
 
   public static boolean isDigit(int c) {
     return c >= '0' && c <= '9';
-  }
-
-  public static boolean isSpace(int c) {
-    return c == ' ' || (c >= '\t' && c <= '\r');
   }
 
   private static boolean isLetter(int c) {

@@ -3,6 +3,7 @@ package io.massifdb.expression.function;
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.datatype.DataTypes;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
@@ -14,49 +15,20 @@ import org.jspecify.annotations.Nullable;
 /// `= <> < <= > >=` for every type with an order, and the functions made of them.
 public final class ComparisonFunctions {
   private static final List<String> TYPES =
-      List.of(
-          "bool",
-          "int2",
-          "int4",
-          "int8",
-          "numeric",
-          "float4",
-          "float8",
-          "text",
-          "bpchar",
-          "name",
-          "char",
-          "bytea",
-          "date",
-          "time",
-          "timetz",
-          "timestamp",
-          "timestamptz",
-          "interval",
-          "uuid",
-          "inet",
-          "macaddr",
-          "pg_lsn",
-          "oid",
-          "oidvector",
-          "jsonb",
-          "anyarray",
-          "anyenum",
-          "record");
+      Texts.words(
+          """
+          bool int2 int4 int8 numeric float4 float8 text bpchar name char bytea date time
+          timetz timestamp timestamptz interval uuid inet macaddr pg_lsn oid oidvector jsonb
+          anyarray anyenum record
+          """);
 
   /// Pairs that PostgreSQL compares without a conversion.
   private static final List<String> MIXED =
-      List.of(
-          "int2,int4",
-          "int4,int2",
-          "int2,int8",
-          "int8,int2",
-          "int4,int8",
-          "int8,int4",
-          "float4,float8",
-          "float8,float4",
-          "name,text",
-          "text,name");
+      Texts.words(
+          """
+          int2,int4 int4,int2 int2,int8 int8,int2 int4,int8 int8,int4 float4,float8
+          float8,float4 name,text text,name
+          """);
 
   private ComparisonFunctions() {}
 

@@ -1,7 +1,6 @@
 package io.massifdb.expression.function;
 
 import io.massifdb.expression.call.Function;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,28 +12,6 @@ public final class OperatorFunctions {
   private static final Pattern NAME =
       Pattern.compile(
           "(?:int[248]{1,2}|float[48]{1,2}|numeric_|interval_|text_|date_|timestamp_|timestamptz_)([a-z]+)");
-  private static final Map<String, String> ENTRIES =
-      Map.of(
-          "pl",
-          "+",
-          "add",
-          "+",
-          "mi",
-          "-",
-          "sub",
-          "-",
-          "mul",
-          "*",
-          "div",
-          "/",
-          "and",
-          "&",
-          "or",
-          "|",
-          "larger",
-          "greatest",
-          "smaller",
-          "least");
   private static final Set<String> CONCATENATIONS =
       Set.of("textcat", "byteacat", "jsonb_concat", "tsvector_concat");
 
@@ -48,8 +25,16 @@ public final class OperatorFunctions {
   /// The name under which the library has a function.
   public static String entry(String function) {
     Matcher name = NAME.matcher(function);
-    return name.matches()
-        ? ENTRIES.getOrDefault(name.group(1), function)
-        : CONCATENATIONS.contains(function) ? "||" : function;
+    return switch (name.matches() ? name.group(1) : "") {
+      case "pl", "add" -> "+";
+      case "mi", "sub" -> "-";
+      case "mul" -> "*";
+      case "div" -> "/";
+      case "and" -> "&";
+      case "or" -> "|";
+      case "larger" -> "greatest";
+      case "smaller" -> "least";
+      default -> CONCATENATIONS.contains(function) ? "||" : function;
+    };
   }
 }

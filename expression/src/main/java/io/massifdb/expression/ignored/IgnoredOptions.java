@@ -1,5 +1,6 @@
 package io.massifdb.expression.ignored;
 
+import io.massifdb.expression.text.Texts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -11,19 +12,13 @@ public final class IgnoredOptions {
   private static final Set<String> OFF = Set.of("off", "false", "no", "0", "f", "n");
 
   private static final Set<String> STORAGE_PARAMETERS =
-      Set.of(
-          "fillfactor",
-          "toast_tuple_target",
-          "parallel_workers",
-          "log_autovacuum_min_duration",
-          "user_catalog_table",
-          "deduplicate_items",
-          "fastupdate",
-          "gin_pending_list_limit",
-          "buffering",
-          "siglen",
-          "pages_per_range",
-          "autosummarize");
+      Set.copyOf(
+          Texts.words(
+              """
+              fillfactor toast_tuple_target parallel_workers log_autovacuum_min_duration
+              user_catalog_table deduplicate_items fastupdate gin_pending_list_limit buffering
+              siglen pages_per_range autosummarize
+              """));
 
   private IgnoredOptions() {}
 

@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
-import io.massifdb.expression.text.Surrogates;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import java.nio.charset.StandardCharsets;
@@ -232,7 +232,7 @@ public final class JsonText {
       char c = text.charAt(at++);
       if (c == '"') {
         return escaped && decodes
-            ? Surrogates.requirePaired(out, SqlState.INVALID_TEXT_REPRESENTATION)
+            ? Texts.requirePaired(out, SqlState.INVALID_TEXT_REPRESENTATION)
             : out.toString();
       }
       escaped |= c == '\\';

@@ -24,8 +24,7 @@ public record RowKeyProgram(
     List<Integer> places) {
   public byte[] encode() {
     ByteWriter out = new ByteWriter(32);
-    out.writeVarint(outputTypes.size());
-    outputTypes.forEach(type -> DatumCodec.writeType(out, type));
+    out.writeList(outputTypes, type -> DatumCodec.writeType(out, type));
     out.writeLong(tableId);
     out.writeVarint(indexId);
     out.writeVarint(keyColumns.size());
@@ -38,10 +37,7 @@ public record RowKeyProgram(
 
   static RowKeyProgram decode(byte[] bytes) {
     ByteReader in = new ByteReader(bytes);
-    List<SqlType> types = new ArrayList<>();
-    for (int count = in.readCount(); count > 0; count--) {
-      types.add(DatumCodec.readType(in));
-    }
+    List<SqlType> types = in.readList(() -> DatumCodec.readType(in));
     long tableId = in.readLong();
     int indexId = in.readCount();
     List<KeyColumn> keyColumns = new ArrayList<>();

@@ -62,40 +62,25 @@ public record ScanAggregation(List<Integer> groups, List<Call> calls) {
   }
 
   void writeTo(ByteWriter out) {
-    writeAll(out, groups);
+    out.writeList(groups, it -> out.writeVarint(it));
     out.writeVarint(calls.size());
     for (Call call : calls) {
       out.writeString(call.function().signature());
-      writeAll(out, call.arguments());
+      out.writeList(call.arguments(), it -> out.writeVarint(it));
       out.writeSigned(call.filterColumn());
       DatumCodec.writeType(out, call.type());
     }
   }
 
   static ScanAggregation readFrom(ByteReader in) {
-    List<Integer> groups = readAll(in);
-    List<Call> calls = new ArrayList<>();
-    for (int count = in.readCount(); count > 0; count--) {
-      calls.add(
-          new Call(
-              FunctionLibrary.bySignature(in.readString()),
-              readAll(in),
-              (int) in.readSigned(),
-              DatumCodec.readType(in)));
-    }
+    List<Integer> groups = in.readList(in::readCount);
+    List<Call> calls =
+        in.readList(() ->
+            new Call(
+                FunctionLibrary.bySignature(in.readString()),
+                in.readList(in::readCount),
+                (int) in.readSigned(),
+                DatumCodec.readType(in)));
     return new ScanAggregation(groups, calls);
-  }
-
-  private static void writeAll(ByteWriter out, List<Integer> places) {
-    out.writeVarint(places.size());
-    places.forEach(out::writeVarint);
-  }
-
-  private static List<Integer> readAll(ByteReader in) {
-    List<Integer> places = new ArrayList<>();
-    for (int count = in.readCount(); count > 0; count--) {
-      places.add(in.readCount());
-    }
-    return places;
   }
 }

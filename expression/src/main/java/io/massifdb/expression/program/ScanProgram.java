@@ -116,8 +116,7 @@ public record ScanProgram(
 
   /// All but the aggregation.
   void writeTo(ByteWriter out) {
-    out.writeVarint(keyColumns.size());
-    keyColumns.forEach(column -> writeKeyColumn(out, column));
+    out.writeList(keyColumns, column -> writeKeyColumn(out, column));
     out.writeVarint(layout.size());
     for (RowColumn column : layout.columns()) {
       out.writeVarint(column.id());
@@ -156,10 +155,7 @@ public record ScanProgram(
       case ROWS -> readFrom(in);
       case GROUPS -> readFrom(in).aggregating(ScanAggregation.readFrom(in));
       case JOIN_KEYS -> {
-        List<JoinKey> keys = new ArrayList<>();
-        for (int count = in.readCount(); count > 0; count--) {
-          keys.add(new JoinKey(in.readCount(), KeyFilter.readFrom(in)));
-        }
+        List<JoinKey> keys = in.readList(() -> new JoinKey(in.readCount(), KeyFilter.readFrom(in)));
         yield decode(in).joining(keys);
       }
       default -> throw ByteReader.corrupted();
@@ -167,10 +163,7 @@ public record ScanProgram(
   }
 
   static ScanProgram readFrom(ByteReader in) {
-    List<KeyColumn> keyColumns = new ArrayList<>();
-    for (int count = in.readCount(); count > 0; count--) {
-      keyColumns.add(readKeyColumn(in));
-    }
+    List<KeyColumn> keyColumns = in.readList(() -> readKeyColumn(in));
     List<RowColumn> layout = new ArrayList<>();
     for (int count = in.readCount(); count > 0; count--) {
       int id = in.readCount();

@@ -7,7 +7,6 @@ import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.codec.RowLayout;
 import io.massifdb.expression.program.ScanProgram.Source;
 import io.massifdb.expression.tree.Expression;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +55,8 @@ public record WriteProgram(
     out.writeByte(VERSION);
     new ScanProgram(keyColumns, layout, columns, filter, List.of(), -1).writeTo(out);
     writeOptional(out, row);
-    writeAll(out, valueOrdinals);
-    writeAll(out, notNull);
+    out.writeList(valueOrdinals, it -> out.writeVarint(it));
+    out.writeList(notNull, it -> out.writeVarint(it));
     ExpressionCodec.writeAll(out, checks);
     writeOptional(out, returning);
     return out.toBytes();
@@ -75,8 +74,8 @@ public record WriteProgram(
         read.columns(),
         read.filter(),
         readOptional(in),
-        readAll(in),
-        readAll(in),
+        in.readList(in::readCount),
+        in.readList(in::readCount),
         ExpressionCodec.readAll(in),
         readOptional(in));
   }
@@ -90,18 +89,5 @@ public record WriteProgram(
 
   private static @Nullable List<Expression> readOptional(ByteReader in) {
     return in.readByte() == 0 ? null : ExpressionCodec.readAll(in);
-  }
-
-  private static void writeAll(ByteWriter out, List<Integer> numbers) {
-    out.writeVarint(numbers.size());
-    numbers.forEach(out::writeVarint);
-  }
-
-  private static List<Integer> readAll(ByteReader in) {
-    List<Integer> numbers = new ArrayList<>();
-    for (int count = in.readCount(); count > 0; count--) {
-      numbers.add(in.readCount());
-    }
-    return numbers;
   }
 }

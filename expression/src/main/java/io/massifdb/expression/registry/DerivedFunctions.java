@@ -23,29 +23,21 @@ import org.jspecify.annotations.Nullable;
 ///   side by side (`unnest`).
 /// - `f?variadic`, for each variadic `f`: takes the further arguments as one array, as `f(VARIADIC
 ///   array)` has it.
-public final class DerivedFunctions {
+final class DerivedFunctions {
   static final String ROWS = "?rows";
   static final String VARIADIC = "?variadic";
 
   /// The operators of jsonb as functions, for clients to which a question mark is a parameter.
   private static final Map<String, String> OF_JSONB =
-      Map.of(
-          "?",
-          "jsonb_exists",
-          "?|",
-          "jsonb_exists_any",
-          "?&",
-          "jsonb_exists_all",
-          "@>",
-          "jsonb_contains",
-          "<@",
-          "jsonb_contained",
-          "||",
-          "jsonb_concat",
-          "-",
-          "jsonb_delete",
-          "#-",
-          "jsonb_delete_path");
+      Map.ofEntries(
+          Map.entry("?", "jsonb_exists"),
+          Map.entry("?|", "jsonb_exists_any"),
+          Map.entry("?&", "jsonb_exists_all"),
+          Map.entry("@>", "jsonb_contains"),
+          Map.entry("<@", "jsonb_contained"),
+          Map.entry("||", "jsonb_concat"),
+          Map.entry("-", "jsonb_delete"),
+          Map.entry("#-", "jsonb_delete_path"));
 
   private DerivedFunctions() {}
 
@@ -82,7 +74,7 @@ public final class DerivedFunctions {
     return derived;
   }
 
-  public static Function asArray(Function function, SetReturning rows) {
+  static Function asArray(Function function, SetReturning rows) {
     SqlType result =
         function.result().kind() == TypeKind.ANYELEMENT
             ? SqlType.of(TypeKind.ANYARRAY)

@@ -21,7 +21,6 @@ import io.massifdb.expression.function.CollationFunctions;
 import io.massifdb.expression.function.ComparisonFunctions;
 import io.massifdb.expression.function.EnumFunctions;
 import io.massifdb.expression.function.FunctionRegistry;
-import io.massifdb.expression.function.RetiredFunctions;
 import io.massifdb.expression.function.SetFunctions;
 import io.massifdb.expression.function.array.ArrayFunctions;
 import io.massifdb.expression.function.crypto.CryptoFunctions;
@@ -90,7 +89,10 @@ public final class FunctionLibrary {
     OverlapsFunctions.register(registry);
     PostgresHash.register(registry);
     Shards.register(registry);
-    RetiredFunctions.register(registry);
+    // No new plan calls it, but format version 1 stored it in the checks of domains.
+    registry
+        .lax("massif_case_operand(anyelement) anyelement", (a, _) -> a[0])
+        .with(Function.Flag.VOLATILE);
     SessionFunctions.register(registry);
     AdvisoryFunctions.register(registry);
     LargeObjectFunctions.register(registry);

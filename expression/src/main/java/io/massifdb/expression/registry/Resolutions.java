@@ -7,6 +7,7 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.UserCasts;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.Derivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -29,21 +30,11 @@ final class Resolutions {
 
   /// What cannot be computed without knowing the collation.
   private static final Set<String> DEPENDENT =
-      Set.of(
-          "=",
-          "<>",
-          "<",
-          "<=",
-          ">",
-          ">=",
-          "lower",
-          "upper",
-          "initcap",
-          "greatest",
-          "least",
-          "nullif",
-          "~~*",
-          "!~~*");
+      Set.copyOf(
+          Texts.words(
+              """
+              = <> < <= > >= lower upper initcap greatest least nullif ~~* !~~*
+              """));
 
   /// What looks for parts of a string, which a nondeterministic collation does not define.
   private static final Pattern SEARCHING =

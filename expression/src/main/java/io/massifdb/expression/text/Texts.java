@@ -1,5 +1,7 @@
 package io.massifdb.expression.text;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +25,7 @@ public final class Texts {
     return text.substring(start, end);
   }
 
-  public static boolean isSpace(char c) {
+  public static boolean isSpace(int c) {
     return c == ' ' || (c >= 9 && c <= 13);
   }
 
@@ -95,5 +97,24 @@ public final class Texts {
 
   public static String upper(String text) {
     return mapCase(text, Character::toUpperCase);
+  }
+
+  /// The words of a list that a source file spells as one text.
+  public static List<String> words(String list) {
+    return List.of(list.strip().split("\\s+"));
+  }
+
+  /// Returns a text whose Unicode escapes were decoded. Fails with this state if it holds half of a
+  /// surrogate pair, which the JDK would encode as a question mark.
+  public static String requirePaired(CharSequence decoded, SqlState state) {
+    String text = decoded.toString();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (Character.isSurrogate(c)
+          && (++i == text.length() || !Character.isSurrogatePair(c, text.charAt(i)))) {
+        throw new SqlException(state, "invalid Unicode surrogate pair");
+      }
+    }
+    return text;
   }
 }

@@ -22,6 +22,14 @@ public sealed interface Expression extends DomainType.Condition {
     return (Expression) check.condition();
   }
 
+  /// A node whose value is always a boolean.
+  sealed interface Predicate extends Expression {
+    @Override
+    default SqlType type() {
+      return SqlType.BOOLEAN;
+    }
+  }
+
   /// Column of the input batch.
   record Column(int index, SqlType type) implements Expression {}
 
@@ -41,57 +49,27 @@ public sealed interface Expression extends DomainType.Condition {
     }
   }
 
-  record And(List<Expression> operands) implements Expression {
+  record And(List<Expression> operands) implements Predicate {
     public And {
       operands = List.copyOf(operands);
     }
-
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
-    }
   }
 
-  record Or(List<Expression> operands) implements Expression {
+  record Or(List<Expression> operands) implements Predicate {
     public Or {
       operands = List.copyOf(operands);
     }
-
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
-    }
   }
 
-  record Not(Expression operand) implements Expression {
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
-    }
-  }
+  record Not(Expression operand) implements Predicate {}
 
-  record IsNull(Expression operand) implements Expression {
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
-    }
-  }
+  record IsNull(Expression operand) implements Predicate {}
 
   /// `operand IS [value]`, value true, false or null (unknown); never NULL itself. Negate with Not.
-  record BooleanTest(Expression operand, @Nullable Boolean value) implements Expression {
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
-    }
-  }
+  record BooleanTest(Expression operand, @Nullable Boolean value) implements Predicate {}
 
   /// `left IS DISTINCT FROM right`; both of a type that has an order.
-  record IsDistinct(Expression left, Expression right) implements Expression {
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
-    }
-  }
+  record IsDistinct(Expression left, Expression right) implements Predicate {}
 
   /// One `WHEN condition THEN result`.
   record When(Expression condition, Expression result) {}
@@ -117,25 +95,15 @@ public sealed interface Expression extends DomainType.Condition {
   record Cast(Expression operand, SqlType type, boolean explicit) implements Expression {}
 
   /// `operand IN (list)`; all of one type. Negate with Not.
-  record In(Expression operand, List<Expression> list) implements Expression {
+  record In(Expression operand, List<Expression> list) implements Predicate {
     public In {
       list = List.copyOf(list);
-    }
-
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
     }
   }
 
   /// `operand operator ANY (array)`, or `ALL`. The operator takes the operand and an element.
   record Quantified(Function operator, Expression operand, Expression array, boolean all)
-      implements Expression {
-    @Override
-    public SqlType type() {
-      return SqlType.BOOLEAN;
-    }
-  }
+      implements Predicate {}
 
   /// `ARRAY[...]`: elements of the element type, or arrays of the same type (more dimensions).
   record ArrayConstructor(List<Expression> elements, SqlType type) implements Expression {

@@ -112,20 +112,9 @@ public final class BytesVector extends Vector {
     setBytes(row, bytes, 0, bytes.length);
   }
 
-  public void appendBytes(byte[] source, int from, int to) {
-    int row = size();
-    resize(row + 1);
-    setBytes(row, source, from, to);
-  }
-
   /// Order of two values by their bytes, taken as unsigned: code point order for text.
   public int compare(int row, BytesVector other, int otherRow) {
     return Arrays.compareUnsigned(
-        data, starts[row], ends[row], other.data, other.starts[otherRow], other.ends[otherRow]);
-  }
-
-  public boolean sameBytes(int row, BytesVector other, int otherRow) {
-    return Arrays.equals(
         data, starts[row], ends[row], other.data, other.starts[otherRow], other.ends[otherRow]);
   }
 

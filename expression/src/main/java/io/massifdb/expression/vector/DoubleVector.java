@@ -20,12 +20,6 @@ public final class DoubleVector extends Vector {
     values[row] = value;
   }
 
-  public void appendDouble(double value) {
-    int row = size();
-    resize(row + 1);
-    values[row] = value;
-  }
-
   /// The values themselves, for kernels; longer than [#size] perhaps.
   public double[] values() {
     return values;

@@ -173,7 +173,11 @@ final class ScriptCatalog {
                     where == null ? null : where.sql(),
                     condition,
                     false,
-                    create.nullsNotDistinct())));
+                    ForeignKey.Timing.NOT_DEFERRABLE,
+                    create.nullsNotDistinct(),
+                    null,
+                    false,
+                    List.of())));
   }
 
   /// Adds the hidden column that holds an index's expression, shard or predicate; its id.

@@ -5,7 +5,7 @@ import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.Headroom;
-import io.massifdb.expression.text.Surrogates;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlfrontend.lexer.SqlScanner.Kind;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
@@ -181,7 +181,7 @@ public final class Lexer {
     if (prefix == 'u') {
       text = unescape(text, scanner.start());
     } else if (scanner.hasEscapes()) {
-      text = Surrogates.requirePaired(text, SqlState.SYNTAX_ERROR);
+      text = Texts.requirePaired(text, SqlState.SYNTAX_ERROR);
     }
     add(MassifGrammarConstants.SCONST, image, text, true);
   }
@@ -309,7 +309,7 @@ public final class Lexer {
       result.appendCodePoint(value);
       i = end;
     }
-    return Surrogates.requirePaired(result, SqlState.SYNTAX_ERROR);
+    return Texts.requirePaired(result, SqlState.SYNTAX_ERROR);
   }
 
   private void quotedName(String image) {

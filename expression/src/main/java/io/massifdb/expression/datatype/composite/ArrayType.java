@@ -91,9 +91,7 @@ public final class ArrayType implements DataType {
         || plain
             .chars()
             .anyMatch(c ->
-                c == type.kind().delimiter()
-                    || "{}\"\\".indexOf(c) >= 0
-                    || Texts.isSpace((char) c))) {
+                c == type.kind().delimiter() || "{}\"\\".indexOf(c) >= 0 || Texts.isSpace(c))) {
       text.append('"').append(plain.replace("\\", "\\\\").replace("\"", "\\\"")).append('"');
     } else {
       text.append(plain);

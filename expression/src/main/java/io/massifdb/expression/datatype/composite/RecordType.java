@@ -43,7 +43,7 @@ public final class RecordType implements DataType {
         String plain = TextFormat.format(field, row.types().get(i), context);
         ArrayType.requireRoom(text, plain);
         if (plain.isEmpty()
-            || plain.chars().anyMatch(c -> "(),\"\\".indexOf(c) >= 0 || Texts.isSpace((char) c))) {
+            || plain.chars().anyMatch(c -> "(),\"\\".indexOf(c) >= 0 || Texts.isSpace(c))) {
           text.append('"').append(plain.replace("\\", "\\\\").replace("\"", "\"\"")).append('"');
         } else {
           text.append(plain);

@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
 import io.massifdb.expression.function.FunctionRegistry;
+import io.massifdb.expression.value.CheckedArithmetic;
 import java.util.List;
 import java.util.function.LongBinaryOperator;
 
@@ -42,12 +43,7 @@ public final class MoneyFunctions {
         "sum(money) money",
         (_, result) ->
             AggregateFunctions.fold(result, (a, b) -> exact(Math::addExact, (Long) a, (Long) b)));
-    registry.mergeable(
-        "min(money) money",
-        (_, result) -> AggregateFunctions.fold(result, (a, b) -> Math.min((Long) a, (Long) b)));
-    registry.mergeable(
-        "max(money) money",
-        (_, result) -> AggregateFunctions.fold(result, (a, b) -> Math.max((Long) a, (Long) b)));
+    AggregateFunctions.registerExtremes(registry, "money");
   }
 
   private static long exact(LongBinaryOperator operation, long left, long right) {
@@ -60,14 +56,14 @@ public final class MoneyFunctions {
 
   private static long divide(long cents, long by) {
     if (by == 0) {
-      throw divisionByZero();
+      throw CheckedArithmetic.divisionByZero();
     }
     return Math.divideExact(cents, by);
   }
 
   private static double divisor(double number) {
     if (number == 0) {
-      throw divisionByZero();
+      throw CheckedArithmetic.divisionByZero();
     }
     return number;
   }
@@ -78,10 +74,6 @@ public final class MoneyFunctions {
       throw outOfRange();
     }
     return (long) whole;
-  }
-
-  private static SqlException divisionByZero() {
-    return new SqlException(SqlState.DIVISION_BY_ZERO, "division by zero");
   }
 
   private static SqlException outOfRange() {

@@ -220,7 +220,7 @@ public final class RangeType implements DataType {
     String text = TextFormat.format(bound.value(), subtype, context);
     boolean plain =
         !text.isEmpty()
-            && text.chars().noneMatch(c -> "\"\\()[],".indexOf(c) >= 0 || Texts.isSpace((char) c));
+            && text.chars().noneMatch(c -> "\"\\()[],".indexOf(c) >= 0 || Texts.isSpace(c));
     return plain ? text : '"' + text.replace("\\", "\\\\").replace("\"", "\"\"") + '"';
   }
 

@@ -11,14 +11,14 @@ import io.massifdb.expression.search.TsVector;
 import io.massifdb.expression.text.TextEncoding;
 
 /// What the text forms of vectors and queries share: words, bare or in quotes.
-public final class LexemeScanner {
+final class LexemeScanner {
   final String text;
   private final LongLoop loop = new LongLoop();
 
   private final String type;
   int at;
 
-  public LexemeScanner(String text, String type) {
+  LexemeScanner(String text, String type) {
     this.text = text;
     this.type = type;
   }
@@ -29,13 +29,13 @@ public final class LexemeScanner {
     return at < text.length() ? text.charAt(at) : 0;
   }
 
-  public boolean accept(char expected) {
+  boolean accept(char expected) {
     boolean found = peek() == expected;
     at += found ? 1 : 0;
     return found;
   }
 
-  public boolean atEndAfterBlanks() {
+  boolean atEndAfterBlanks() {
     while (Character.isWhitespace(peek())) {
       at++;
     }
@@ -43,7 +43,7 @@ public final class LexemeScanner {
   }
 
   /// @param delimiters end a bare word, besides blanks
-  public String word(String delimiters) {
+  String word(String delimiters) {
     StringBuilder word = new StringBuilder();
     boolean quoted = accept('\'');
     while (true) {
@@ -82,11 +82,11 @@ public final class LexemeScanner {
   }
 
   /// 3 for A down to 0 for D; -1 for another letter.
-  public static int weight(char letter) {
+  static int weight(char letter) {
     return "DCBA".indexOf(Character.toUpperCase(letter));
   }
 
-  public static String checked(String word) {
+  static String checked(String word) {
     int length = word.getBytes(UTF_8).length;
     if (length > TsVector.WORD_BYTES_MAX) {
       throw new SqlException(
@@ -96,11 +96,11 @@ public final class LexemeScanner {
     return word;
   }
 
-  public static String quoted(String word) {
+  static String quoted(String word) {
     return "'" + word.replace("\\", "\\\\").replace("'", "''") + "'";
   }
 
-  public static String receive(ByteReader in, TextEncoding encoding) {
+  static String receive(ByteReader in, TextEncoding encoding) {
     ByteWriter word = new ByteWriter(16);
     for (int next = in.readByte(); next != 0; next = in.readByte()) {
       word.writeByte(next);

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a document satisfies a query.
-public final class Matching {
+final class Matching {
   /// A document as a query sees it.
-  public interface Occurrences {
+  interface Occurrences {
     /// The term's positions; none if it does not occur, null if it occurs at unknown ones.
     @Nullable SortedSet<Integer> of(Term term);
   }
@@ -34,7 +34,7 @@ public final class Matching {
 
   private Matching() {}
 
-  public static boolean matches(TsVector vector, TsQuery query) {
+  static boolean matches(TsVector vector, TsQuery query) {
     return matches(
         query,
         term -> {
@@ -53,7 +53,7 @@ public final class Matching {
         });
   }
 
-  public static boolean matches(TsQuery query, Occurrences document) {
+  static boolean matches(TsQuery query, Occurrences document) {
     Work.checkpoint();
     return switch (query) {
       case TsQuery.Empty _ -> false;

@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /// Makes queries of queries: `ts_rewrite` and `querytree`.
-public final class QueryRewrites {
+final class QueryRewrites {
   private static final Comparator<TsQuery> ORDER =
       Comparator.comparing(
           it -> {
@@ -23,7 +23,7 @@ public final class QueryRewrites {
   private QueryRewrites() {}
 
   /// What an index can test: the query without its negations.
-  public static TsQuery indexable(TsQuery query) {
+  static TsQuery indexable(TsQuery query) {
     if (!(query instanceof Operation it)) {
       return query;
     }
@@ -39,14 +39,14 @@ public final class QueryRewrites {
   }
 
   /// The operands of AND and of OR match in any order and grouping.
-  public static TsQuery rewrite(TsQuery query, TsQuery target, TsQuery substitute) {
+  static TsQuery rewrite(TsQuery query, TsQuery target, TsQuery substitute) {
     return target instanceof TsQuery.Empty
         ? query
         : replaced(sorted(query), sorted(target), substitute);
   }
 
   /// One of several rules: it leaves the operands in order, as PostgreSQL does.
-  public static TsQuery rewriteInTurn(TsQuery query, TsQuery target, TsQuery substitute) {
+  static TsQuery rewriteInTurn(TsQuery query, TsQuery target, TsQuery substitute) {
     return regrouped(sorted(rewrite(query, target, substitute)));
   }
 

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /// Reads queries: with the operators of `tsquery`, or as people type them into a search box.
-public final class QuerySyntax {
+final class QuerySyntax {
   private static final String OPERATORS = "!&|()<";
   private static final Pattern FOLLOWED_BY = Pattern.compile("<(-|[0-9]+)>");
   private static final Pattern OR = Pattern.compile("(?iU)or(?![\\w-]).\\s*\\S", Pattern.DOTALL);
@@ -28,7 +28,7 @@ public final class QuerySyntax {
   }
 
   /// @param meaning what stands for a term as it is written; it is empty for a stop word
-  public static TsQuery parse(String text, UnaryOperator<TsQuery> meaning) {
+  static TsQuery parse(String text, UnaryOperator<TsQuery> meaning) {
     QuerySyntax syntax = new QuerySyntax(text, meaning);
     if (syntax.in.atEndAfterBlanks()) {
       return new TsQuery.Empty();
@@ -41,7 +41,7 @@ public final class QuerySyntax {
   }
 
   /// Words, `"phrases"`, `or` and `-`; no text is an error.
-  public static TsQuery parseWeb(String text, UnaryOperator<TsQuery> meaning) {
+  static TsQuery parseWeb(String text, UnaryOperator<TsQuery> meaning) {
     return trimmed(new QuerySyntax(text, meaning).web()).query();
   }
 
@@ -80,7 +80,7 @@ public final class QuerySyntax {
     return pattern.matcher(in.text).region(in.at, in.text.length()).lookingAt();
   }
 
-  public static int distance(long distance) {
+  static int distance(long distance) {
     if (distance < 0 || distance > TsQuery.DISTANCE_MAX) {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// `ts_rank` and `ts_rank_cd`. Every step has the precision that it has in PostgreSQL, so that the
 /// digits agree.
-public final class Ranking {
+final class Ranking {
   /// Stands for the positions of a stripped lexeme.
   private static final List<Position> SOMEWHERE = List.of(new Position(TsVector.POSITION_MAX, 0));
 
@@ -35,7 +35,7 @@ public final class Ranking {
 
   private record Occurrence(String word, Position position) {}
 
-  public Ranking(@Nullable ArrayValue given, TsVector vector, TsQuery query, int normalization) {
+  Ranking(@Nullable ArrayValue given, TsVector vector, TsQuery query, int normalization) {
     this.vector = vector;
     this.query = query;
     this.normalization = normalization;

@@ -7,6 +7,7 @@ import io.massifdb.expression.datetime.DateWords;
 import io.massifdb.expression.function.format.DateFields.Field;
 import io.massifdb.expression.function.format.DatePattern.Keyword;
 import io.massifdb.expression.function.format.DatePattern.Literal;
+import io.massifdb.expression.text.Texts;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -64,7 +65,7 @@ final class DateTemplateParser {
   }
 
   private void skipBlanks() {
-    for (; !exact && at < text.length() && DateTimeText.isSpace(text.charAt(at)); at++) {
+    for (; !exact && at < text.length() && Texts.isSpace(text.charAt(at)); at++) {
       surplus++;
     }
   }
@@ -74,7 +75,7 @@ final class DateTemplateParser {
   }
 
   private static boolean isSeparator(int c) {
-    return DateTimeText.isSpace(c) || (c > ' ' && c < 127 && !Character.isLetterOrDigit(c));
+    return Texts.isSpace(c) || (c > ' ' && c < 127 && !Character.isLetterOrDigit(c));
   }
 
   private void literal(Literal literal) {
@@ -206,7 +207,7 @@ final class DateTemplateParser {
   }
 
   private int number(int width) {
-    while (at < text.length() && DateTimeText.isSpace(text.charAt(at))) {
+    while (at < text.length() && Texts.isSpace(text.charAt(at))) {
       at++;
     }
     if (fixedWidth && at + width > text.length()) {

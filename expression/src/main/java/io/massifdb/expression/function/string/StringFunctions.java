@@ -19,7 +19,6 @@ import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
 import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.text.Surrogates;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
@@ -479,7 +478,7 @@ public final class StringFunctions {
     if (out.indexOf("\0") >= 0) {
       throw new SqlException(SqlState.INVALID_PARAMETER_VALUE, "invalid Unicode code point: 0000");
     }
-    return Surrogates.requirePaired(out, SqlState.SYNTAX_ERROR);
+    return Texts.requirePaired(out, SqlState.SYNTAX_ERROR);
   }
 
   private static void registerQuoting(FunctionRegistry registry) {

@@ -16,12 +16,19 @@ public final class AdvisoryFunctions {
     for (boolean session : new boolean[] {true, false}) {
       for (boolean shared : new boolean[] {true, false}) {
         String name = "advisory" + (session ? "" : "_xact") + "_lock" + (shared ? "_shared" : "");
-        lock(registry, "pg_" + name, shared, session);
-        attempt(registry, "pg_try_" + name, shared, session);
+        Function.Scalar waiting =
+            (a, site) -> {
+              site.context().advisoryLocks().lock(name(a), shared, session, true);
+              return "";
+            };
+        Function.Scalar trying =
+            (a, site) -> site.context().advisoryLocks().lock(name(a), shared, session, false);
+        add(registry, "pg_" + name, "void", waiting);
+        add(registry, "pg_try_" + name, "bool", trying);
       }
     }
-    unlock(registry, "pg_advisory_unlock", false);
-    unlock(registry, "pg_advisory_unlock_shared", true);
+    add(registry, "pg_advisory_unlock", "bool", unlock(false));
+    add(registry, "pg_advisory_unlock_shared", "bool", unlock(true));
     registry
         .strict(
             "pg_advisory_unlock_all() void",
@@ -39,28 +46,13 @@ public final class AdvisoryFunctions {
             true, integer(arguments, 0) << 32 | (integer(arguments, 1) & 0xffff_ffffL));
   }
 
-  private static void lock(
-      FunctionRegistry registry, String name, boolean shared, boolean session) {
-    Function.Scalar body =
-        (a, site) -> {
-          site.context().advisoryLocks().lock(name(a), shared, session, true);
-          return "";
-        };
-    registry.strict(name + "(int8) void", body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
-    registry.strict(name + "(int4,int4) void", body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+  private static void add(
+      FunctionRegistry registry, String name, String result, Function.Scalar body) {
+    registry.strict(name + "(int8) " + result, body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+    registry.strict(name + "(int4,int4) " + result, body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
   }
 
-  private static void attempt(
-      FunctionRegistry registry, String name, boolean shared, boolean session) {
-    Function.Scalar body =
-        (a, site) -> site.context().advisoryLocks().lock(name(a), shared, session, false);
-    registry.strict(name + "(int8) bool", body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
-    registry.strict(name + "(int4,int4) bool", body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
-  }
-
-  private static void unlock(FunctionRegistry registry, String name, boolean shared) {
-    Function.Scalar body = (a, site) -> site.context().advisoryLocks().unlock(name(a), shared);
-    registry.strict(name + "(int8) bool", body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
-    registry.strict(name + "(int4,int4) bool", body).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
+  private static Function.Scalar unlock(boolean shared) {
+    return (a, site) -> site.context().advisoryLocks().unlock(name(a), shared);
   }
 }

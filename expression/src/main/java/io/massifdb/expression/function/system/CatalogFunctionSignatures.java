@@ -10,11 +10,10 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Functions about the catalogue. Their code is behind the port [CatalogFunctionPort];
 /// `format_type` and the look-ups of `to_reg*` are done here.
@@ -195,14 +194,7 @@ public final class CatalogFunctionSignatures {
       boolean acts = name.endsWith("_backend") || signature.endsWith(" void");
       registry
           .strict(
-              signature,
-              (a, site) -> {
-                List<@Nullable Object> values = new ArrayList<>();
-                for (Object value : a) {
-                  values.add(value);
-                }
-                return site.context().catalog().call(name, values);
-              })
+              signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
           .with(acts ? Flag.VOLATILE : Flag.STABLE, Flag.GATEWAY_ONLY);
     }
     SETS.forEach(signature -> registerSet(registry, signature));
@@ -256,13 +248,7 @@ public final class CatalogFunctionSignatures {
     registry
         .rows(
             signature,
-            (a, site) -> {
-              List<@Nullable Object> values = new ArrayList<>();
-              for (Object value : a) {
-                values.add(value);
-              }
-              return site.context().catalog().rows(name, values).iterator();
-            })
+            (a, site) -> site.context().catalog().rows(name, Arrays.asList(a.clone())).iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 

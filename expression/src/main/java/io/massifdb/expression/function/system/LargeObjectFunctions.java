@@ -1,5 +1,6 @@
 package io.massifdb.expression.function.system;
 
+import static io.massifdb.expression.function.Arguments.bytes;
 import static io.massifdb.expression.function.Arguments.integer;
 
 import io.massifdb.expression.call.Function.Flag;
@@ -105,12 +106,5 @@ public final class LargeObjectFunctions {
     var _ = objects.seek(descriptor, offset, LargeObjects.FROM_START);
     objects.write(descriptor, content);
     objects.close(descriptor);
-  }
-
-  private static byte[] bytes(@Nullable Object[] arguments, int index) {
-    if (arguments[index] instanceof byte[] content) {
-      return content;
-    }
-    throw new AssertionError("not bytes: argument " + index);
   }
 }
