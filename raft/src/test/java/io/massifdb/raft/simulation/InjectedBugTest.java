@@ -28,7 +28,7 @@ class InjectedBugTest {
   private static final Path TABLE = Path.of("../docs/raft/injected-bugs.md");
   private static final String CHOICE = System.getProperty("massif.raft.bugs", "");
 
-  /** Which bugs every build looks for, by the median of the table, and for how long. */
+  /** Which bugs CI looks for, by the median of the table, and for how long. */
   private static final int SAMPLE_MEDIAN = 10;
 
   private static final int SAMPLE_SEEDS = 100;
