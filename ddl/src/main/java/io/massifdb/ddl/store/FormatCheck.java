@@ -10,7 +10,6 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.KeyCodec;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
@@ -18,6 +17,8 @@ import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Node;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,8 +39,10 @@ final class FormatCheck {
   }
 
   private static FormatFeature featureOf(Descriptor descriptor) {
-    FormatFeature feature = DescriptorFormatCodec.featureOf(descriptor);
-    if (namesNew(descriptor) || hasCompositeKey(descriptor)) {
+    FormatFeature feature =
+        FormatFeature.later(
+            DescriptorFormatCodec.featureOf(descriptor), featureOfNames(descriptor));
+    if (hasCompositeKey(descriptor)) {
       feature = FormatFeature.later(feature, FormatFeature.APPLICATION_TYPES);
     }
     if (isViewWithDefault(descriptor)) {
@@ -64,27 +67,42 @@ final class FormatCheck {
   }
 
   /** Views, defaults and checks refer to built-in functions and types by name. */
-  private static boolean namesNew(Descriptor descriptor) {
-    return descriptor instanceof Relation relation
-        && Each.any(Definition.of(relation), it -> DefinitionTree.any(it, FormatCheck::isNew));
+  private static FormatFeature featureOfNames(Descriptor descriptor) {
+    List<FormatFeature> needed = new ArrayList<>();
+    if (descriptor instanceof Relation relation) {
+      for (Definition definition : Definition.of(relation)) {
+        DefinitionTree.any(
+            definition,
+            node -> {
+              needed.add(featureOf(node));
+              return false;
+            });
+      }
+    }
+    return needed.stream().reduce(FormatFeature.BASE, FormatFeature::later);
   }
 
-  private static boolean isNew(Node node) {
-    return (node instanceof Expr.Call call && isNewFunction(call.simpleName()))
-        || (node instanceof Expr.Cast cast && isNew(cast.type()));
+  private static FormatFeature featureOf(Node node) {
+    return switch (node) {
+      case Expr.Call call -> featureOfFunction(call.simpleName());
+      case Expr.Cast cast -> featureOf(cast.type());
+      default -> FormatFeature.BASE;
+    };
   }
 
   /** The parser leaves the names of the newer types to the catalog, since users may own them. */
-  private static boolean isNew(SqlType written) {
+  private static FormatFeature featureOf(SqlType written) {
     SqlType type = written.isArray() ? written.elementType() : written;
     SqlType builtIn =
         type.user() instanceof UserType.Name name ? SqlType.fromName(name.parts().getLast()) : type;
-    return builtIn != null && builtIn.feature() != FormatFeature.BASE;
+    return builtIn == null ? FormatFeature.BASE : builtIn.feature();
   }
 
-  private static boolean isNewFunction(String name) {
-    List<Function> overloads = FunctionLibrary.functions(name);
-    return !overloads.isEmpty()
-        && overloads.stream().allMatch(it -> it.feature() != FormatFeature.BASE);
+  /// The feature of the oldest function of that name.
+  private static FormatFeature featureOfFunction(String name) {
+    return FunctionLibrary.functions(name).stream()
+        .map(Function::feature)
+        .min(Comparator.naturalOrder())
+        .orElse(FormatFeature.BASE);
   }
 }
