@@ -14,40 +14,21 @@ import org.jspecify.annotations.Nullable;
  * What a definition changes.
  *
  * @param catalog the snapshot after it
- * @param newIndexes indexes of tables with rows, in state DELETE_ONLY: to be filled before they
- *     become public
- * @param newDefaults added columns whose value existing rows must get one by one
- * @param checks constraints that existing rows must be checked against, as SQL conditions
- * @param newValues columns whose values are computed from a column that they replace
- * @param rewrites tables whose rows are written again, under another key
- * @param restarts sequences to set once the change is stored
- * @param notices for the client, such as {@code relation "t" already exists, skipping}
+ * @param effects what must follow in the data, and what the client is told
  */
-public record SchemaChange(
-    CatalogSnapshot catalog,
-    List<NewIndex> newIndexes,
-    List<NewDefault> newDefaults,
-    List<NewCheck> checks,
-    List<NewValue> newValues,
-    List<Rewrite> rewrites,
-    List<Restart> restarts,
-    List<Notice> notices) {
+public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
   public SchemaChange {
-    newValues = List.copyOf(newValues);
-    rewrites = List.copyOf(rewrites);
-    restarts = List.copyOf(restarts);
-    newIndexes = List.copyOf(newIndexes);
-    newDefaults = List.copyOf(newDefaults);
-    checks = List.copyOf(checks);
-    notices = List.copyOf(notices);
+    effects = List.copyOf(effects);
   }
 
-  public record NewIndex(long tableId, int indexId) {}
+  public sealed interface Effect {}
+
+  public record NewIndex(long tableId, int indexId) implements Effect {}
 
   /**
    * @param stale SQL condition over the rows that do not have their value yet
    */
-  public record NewDefault(long tableId, String column, String stale) {}
+  public record NewDefault(long tableId, String column, String stale) implements Effect {}
 
   /** By what name the condition of a {@link NewCheck} may call the row. */
   public static final String ROW = "child_row";
@@ -59,7 +40,8 @@ public record SchemaChange(
    * @param definerId the table or domain whose owner wrote the condition
    */
   public record NewCheck(
-      long tableId, String violated, SqlException error, @Nullable String detail, long definerId) {
+      long tableId, String violated, SqlException error, @Nullable String detail, long definerId)
+      implements Effect {
     public NewCheck(long tableId, String violated, SqlException error, @Nullable String detail) {
       this(tableId, violated, error, detail, tableId);
     }
@@ -69,98 +51,6 @@ public record SchemaChange(
     }
   }
 
-  /** With a further check. */
-  public SchemaChange with(NewCheck check) {
-    return then(
-        new SchemaChange(
-            catalog,
-            List.of(),
-            List.of(),
-            List.of(check),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of()));
-  }
-
-  public SchemaChange with(NewDefault added) {
-    return then(
-        new SchemaChange(
-            catalog,
-            List.of(),
-            List.of(added),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of()));
-  }
-
-  public SchemaChange with(NewIndex index) {
-    return then(
-        new SchemaChange(
-            catalog,
-            List.of(index),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of()));
-  }
-
-  public SchemaChange with(NewValue value) {
-    return then(
-        new SchemaChange(
-            catalog,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(value),
-            List.of(),
-            List.of(),
-            List.of()));
-  }
-
-  public SchemaChange with(Rewrite rewrite) {
-    return then(
-        new SchemaChange(
-            catalog,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(rewrite),
-            List.of(),
-            List.of()));
-  }
-
-  public SchemaChange with(Restart restart) {
-    return then(
-        new SchemaChange(
-            catalog,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(restart),
-            List.of()));
-  }
-
-  public SchemaChange with(Notice notice) {
-    return then(
-        new SchemaChange(
-            catalog,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(notice)));
-  }
-
   /**
    * A column that was replaced by one of another type.
    *
@@ -168,7 +58,8 @@ public record SchemaChange(
    * @param old the column as it was; its values are still there under its id
    * @param value SQL expression over the old row
    */
-  public record NewValue(long tableId, int columnId, ColumnDescriptor old, String value) {}
+  public record NewValue(long tableId, int columnId, ColumnDescriptor old, String value)
+      implements Effect {}
 
   /**
    * A table whose rows are written again, because the key under which they lie changes.
@@ -176,25 +67,24 @@ public record SchemaChange(
    * @param old the table as it was
    * @param values by column id, SQL expressions over the old row; other columns are copied
    */
-  public record Rewrite(TableDescriptor old, Map<Integer, String> values) {
+  public record Rewrite(TableDescriptor old, Map<Integer, String> values) implements Effect {
     public Rewrite {
       values = Map.copyOf(values);
     }
   }
 
   /** A sequence that goes on at another value. */
-  public record Restart(SequenceDescriptor sequence, long value) {}
+  public record Restart(SequenceDescriptor sequence, long value) implements Effect {}
 
   /** What the client is told. */
-  public record Notice(String sqlState, String message, @Nullable String detail) {
+  public record Notice(String sqlState, String message, @Nullable String detail) implements Effect {
     public Notice(String sqlState, String message) {
       this(sqlState, message, null);
     }
   }
 
   public static SchemaChange of(CatalogSnapshot catalog) {
-    return new SchemaChange(
-        catalog, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    return new SchemaChange(catalog, List.of());
   }
 
   public static SchemaChange nothing(CatalogSnapshot catalog, String sqlState, String message) {
@@ -203,21 +93,48 @@ public record SchemaChange(
 
   /** This change, then another that was computed upon it. */
   public SchemaChange then(SchemaChange next) {
-    return new SchemaChange(
-        next.catalog,
-        concat(newIndexes, next.newIndexes).stream().filter(index -> next.has(index)).toList(),
-        concat(newDefaults, next.newDefaults),
-        concat(checks, next.checks),
-        concat(newValues, next.newValues),
-        concat(rewrites, next.rewrites),
-        concat(restarts, next.restarts),
-        concat(notices, next.notices));
+    List<Effect> all = new ArrayList<>(effects);
+    all.addAll(next.effects);
+    all.removeIf(it -> it instanceof NewIndex index && !next.has(index));
+    return new SchemaChange(next.catalog, all);
   }
 
-  private static <T> List<T> concat(List<T> first, List<T> second) {
-    List<T> all = new ArrayList<>(first);
-    all.addAll(second);
-    return all;
+  public SchemaChange with(Effect effect) {
+    return then(new SchemaChange(catalog, List.of(effect)));
+  }
+
+  /// Indexes of tables with rows, in state DELETE_ONLY: to be filled before they become public.
+  public List<NewIndex> newIndexes() {
+    return only(NewIndex.class);
+  }
+
+  /// Added columns whose value existing rows must get one by one.
+  public List<NewDefault> newDefaults() {
+    return only(NewDefault.class);
+  }
+
+  public List<NewCheck> checks() {
+    return only(NewCheck.class);
+  }
+
+  public List<NewValue> newValues() {
+    return only(NewValue.class);
+  }
+
+  public List<Rewrite> rewrites() {
+    return only(Rewrite.class);
+  }
+
+  public List<Restart> restarts() {
+    return only(Restart.class);
+  }
+
+  public List<Notice> notices() {
+    return only(Notice.class);
+  }
+
+  private <T extends Effect> List<T> only(Class<T> kind) {
+    return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
   /** A later action of the same statement may have dropped or replaced it. */

@@ -128,62 +128,23 @@ public record Job(
   }
 
   Job with(JobStatus newStatus, Outcome newOutcome) {
-    return new Job(
-        id,
-        kind,
-        description,
-        owner,
-        target,
-        startedMillis,
-        newStatus,
-        claim,
-        progress,
-        committed,
-        newOutcome);
+    return with(newStatus, claim, progress, committed, newOutcome);
   }
 
   Job with(Claim newClaim) {
-    return new Job(
-        id,
-        kind,
-        description,
-        owner,
-        target,
-        startedMillis,
-        status,
-        newClaim,
-        progress,
-        committed,
-        outcome);
+    return with(status, newClaim, progress, committed, outcome);
   }
 
   Job with(JobProgress newProgress) {
-    return new Job(
-        id,
-        kind,
-        description,
-        owner,
-        target,
-        startedMillis,
-        status,
-        claim,
-        newProgress,
-        committed,
-        outcome);
+    return with(status, claim, newProgress, committed, outcome);
   }
 
   Job asCommitted() {
+    return with(status, claim, progress, true, outcome);
+  }
+
+  private Job with(JobStatus state, Claim by, JobProgress done, boolean commits, Outcome end) {
     return new Job(
-        id,
-        kind,
-        description,
-        owner,
-        target,
-        startedMillis,
-        status,
-        claim,
-        progress,
-        true,
-        outcome);
+        id, kind, description, owner, target, startedMillis, state, by, done, commits, end);
   }
 }

@@ -11,7 +11,9 @@ import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What may stand in GENERATED ALWAYS AS (...): columns that are not generated, and functions that
@@ -29,7 +31,7 @@ public final class GeneratedColumnRules {
   }
 
   private static void check(Expr expression, List<ColumnDescriptor> columns) {
-    for (ColumnDescriptor column : RowNames.columns(expression, columns)) {
+    for (ColumnDescriptor column : columnsNamedIn(expression, columns)) {
       if (column.isGenerated()) {
         throw new SqlException(
             SqlState.INVALID_OBJECT_DEFINITION,
@@ -55,5 +57,22 @@ public final class GeneratedColumnRules {
     return generated.isGenerated()
         && sql != null
         && StoredText.ownColumns(sql).contains(column.id());
+  }
+
+  /**
+   * The columns that an expression names before its table exists. It sees one row and has no
+   * sub-query, so a name can mean nothing else.
+   */
+  public static List<ColumnDescriptor> columnsNamedIn(
+      Expr expression, List<ColumnDescriptor> columns) {
+    Set<String> named = new HashSet<>();
+    Trees.forEach(
+        expression,
+        node -> {
+          if (node instanceof Expr.ColumnRef name) {
+            named.add(name.parts().getLast());
+          }
+        });
+    return columns.stream().filter(column -> named.contains(column.name())).toList();
   }
 }

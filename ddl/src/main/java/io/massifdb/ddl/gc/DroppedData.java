@@ -1,5 +1,6 @@
 package io.massifdb.ddl.gc;
 
+import io.massifdb.cluster.job.JobTransactions;
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
@@ -20,8 +21,6 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.ScanChunk;
-import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -158,15 +157,9 @@ public final class DroppedData implements AutoCloseable {
   }
 
   private List<KeyValue> entries() {
-    List<KeyValue> entries = new ArrayList<>();
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
-    try (ScanCursor cursor = reader.scan(ScanSpec.all(KeySpan.prefix(CatalogKeys.DROPPED)))) {
-      for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
-        if (chunk instanceof ScanChunk.Pairs(var pairs)) {
-          entries.addAll(pairs);
-        }
-      }
-      return entries;
+    try {
+      return JobTransactions.scan(reader, ScanSpec.all(KeySpan.prefix(CatalogKeys.DROPPED)));
     } finally {
       reader.rollback();
     }

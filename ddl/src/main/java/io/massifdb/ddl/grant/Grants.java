@@ -314,8 +314,7 @@ public final class Grants {
     }
 
     SchemaChange change(CatalogSnapshot catalog) {
-      return new SchemaChange(
-          catalog, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), notices);
+      return new SchemaChange(catalog, List.copyOf(notices));
     }
   }
 

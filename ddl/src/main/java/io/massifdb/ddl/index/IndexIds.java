@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,15 +41,9 @@ public final class IndexIds {
                             .toList()));
       }
     }
-    return new SchemaChange(
-        after,
-        ids.newIndexes,
-        change.newDefaults(),
-        change.checks(),
-        change.newValues(),
-        change.rewrites(),
-        change.restarts(),
-        change.notices());
+    List<SchemaChange.Effect> effects = new ArrayList<>(ids.newIndexes);
+    effects.addAll(Each.filter(change.effects(), it -> !(it instanceof SchemaChange.NewIndex)));
+    return new SchemaChange(after, effects);
   }
 
   private IndexDescriptor renumbered(

@@ -205,12 +205,14 @@ public final class PartitionUpkeep {
         id -> change.catalog().table(id).filter(TableDescriptor::isPartitioned).isEmpty();
     return new SchemaChange(
         change.catalog(),
-        change.newIndexes(),
-        Each.filter(change.newDefaults(), it -> stores.test(it.tableId())),
-        change.checks(),
-        Each.filter(change.newValues(), it -> stores.test(it.tableId())),
-        Each.filter(change.rewrites(), it -> stores.test(it.old().id())),
-        change.restarts(),
-        change.notices());
+        Each.filter(
+            change.effects(),
+            effect ->
+                switch (effect) {
+                  case SchemaChange.NewDefault it -> stores.test(it.tableId());
+                  case SchemaChange.NewValue it -> stores.test(it.tableId());
+                  case SchemaChange.Rewrite it -> stores.test(it.old().id());
+                  default -> true;
+                }));
   }
 }

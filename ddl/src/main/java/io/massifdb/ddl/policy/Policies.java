@@ -12,6 +12,8 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.sqlfrontend.bind.dml.SimpleView;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.PolicyStatement;
 import java.util.List;
@@ -68,7 +70,7 @@ public final class Policies {
     TableProperties.CheckOption check = set.checkOption();
     TableDescriptor changed =
         view.withProperties(check == null ? properties : properties.withCheckOption(check));
-    return CheckOptions.warned(context.store(changed), changed);
+    return warnedOfCheckOption(context.store(changed), changed);
   }
 
   /// The table without the policy and its comment.
@@ -206,5 +208,18 @@ public final class Policies {
     return names.stream().anyMatch(it -> it.getSimple().equals("public"))
         ? List.of(Privilege.PUBLIC)
         : names.stream().map(it -> context.role(context.roleName(it)).id()).distinct().toList();
+  }
+
+  /// Tells the author of a view that its WITH CHECK OPTION checks nothing. PostgreSQL refuses such
+  /// a view, but released versions took it.
+  public static SchemaChange warnedOfCheckOption(SchemaChange change, TableDescriptor view) {
+    if (view.properties().checkOption() == TableProperties.CheckOption.NONE
+        || SimpleView.isOne(view, change.catalog())) {
+      return change;
+    }
+    Ignored ignored = Ignored.CHECK_OPTION;
+    return change.with(
+        new SchemaChange.Notice(
+            SqlState.WARNING.code(), "WITH CHECK OPTION " + ignored.predicate(), ignored.reason()));
   }
 }

@@ -31,7 +31,7 @@ final class CatalogWriter {
       CatalogSnapshot before,
       CatalogSnapshot after,
       ClusterVersion format) {
-    for (byte[] prefix : DroppedPrefixes.between(before, after)) {
+    for (byte[] prefix : DroppedKeys.prefixesBetween(before, after)) {
       transaction.put(DroppedKeys.of(prefix, format::isActive), new byte[0], null);
     }
   }

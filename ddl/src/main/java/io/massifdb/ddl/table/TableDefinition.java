@@ -18,7 +18,6 @@ import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.GeneratedColumnRules;
-import io.massifdb.ddl.column.RowNames;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.sequence.Sequences;
@@ -321,7 +320,7 @@ public final class TableDefinition {
       String table,
       List<ColumnDescriptor> columns,
       List<CheckConstraint> existing) {
-    List<ColumnDescriptor> used = RowNames.columns(condition.node(), columns);
+    List<ColumnDescriptor> used = GeneratedColumnRules.columnsNamedIn(condition.node(), columns);
     String chosen = given;
     if (chosen == null) {
       List<String> column = used.size() == 1 ? List.of(used.getFirst().name()) : List.of();

@@ -14,7 +14,7 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.definition.Definitions;
-import io.massifdb.ddl.policy.CheckOptions;
+import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -102,7 +102,7 @@ public final class Views {
         return SchemaChange.of(context.catalog());
       }
     }
-    return CheckOptions.warned(SchemaChange.of(context.catalog().with(view)), view);
+    return Policies.warnedOfCheckOption(SchemaChange.of(context.catalog().with(view)), view);
   }
 
   private static TableProperties withOptions(TableProperties view, Ddl.CreateView statement) {

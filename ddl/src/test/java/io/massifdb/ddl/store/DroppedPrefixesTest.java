@@ -48,17 +48,17 @@ class DroppedPrefixesTest {
 
   @Test
   void whatStaysIsNotDropped() {
-    assertThat(DroppedPrefixes.between(BEFORE, BEFORE)).isEmpty();
+    assertThat(DroppedKeys.prefixesBetween(BEFORE, BEFORE)).isEmpty();
     CatalogSnapshot renamed = BEFORE.with(table(300).withIndex(index(2, "i")).withName("other"));
-    assertThat(DroppedPrefixes.between(BEFORE, renamed)).isEmpty();
-    assertThat(DroppedPrefixes.between(BEFORE, BEFORE.with(table(302)))).isEmpty();
+    assertThat(DroppedKeys.prefixesBetween(BEFORE, renamed)).isEmpty();
+    assertThat(DroppedKeys.prefixesBetween(BEFORE, BEFORE.with(table(302)))).isEmpty();
   }
 
   @Test
   void aTableGoesWithItsIndexesAndAnIndexAlone() {
-    assertThat(DroppedPrefixes.between(BEFORE, BEFORE.withoutRelation(300)))
+    assertThat(DroppedKeys.prefixesBetween(BEFORE, BEFORE.withoutRelation(300)))
         .containsExactly(KeyCodec.tablePrefix(300));
-    assertThat(DroppedPrefixes.between(BEFORE, BEFORE.with(table(300))))
+    assertThat(DroppedKeys.prefixesBetween(BEFORE, BEFORE.with(table(300))))
         .containsExactly(KeyCodec.indexPrefix(300, 2));
   }
 }

@@ -91,7 +91,11 @@ final class SetWorkload implements Workload {
     if (changes != Changes.NONE && actor.number() == 1 && choice < 0.3) {
       change(actor);
     } else if (changes == Changes.INDEXES && actor.number() == 2 && choice < 0.3) {
-      cancelBuilds(actor);
+      // A build of so small a table is short, so one look would seldom find it.
+      for (int i = 0; i < 10; i++) {
+        cancelBuilds(actor);
+        actor.sleep(Duration.ofMillis(5));
+      }
     } else if (choice < 0.55) {
       insert(actor);
     } else if (choice < 0.62) {

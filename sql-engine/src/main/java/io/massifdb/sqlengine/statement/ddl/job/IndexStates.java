@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.transaction.SchemaWork;
 import java.util.List;
 import java.util.OptionalInt;
@@ -37,13 +38,9 @@ public final class IndexStates {
     }
     return new SchemaChange(
         catalog,
-        change.newIndexes(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        change.notices());
+        Each.filter(
+            change.effects(),
+            it -> it instanceof SchemaChange.NewIndex || it instanceof SchemaChange.Notice));
   }
 
   /** The id of the index that this copy will replace. */
