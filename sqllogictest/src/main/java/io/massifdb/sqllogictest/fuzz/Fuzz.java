@@ -2,8 +2,26 @@ package io.massifdb.sqllogictest.fuzz;
 
 import io.massifdb.sqllogictest.everyday.QueryFile;
 import io.massifdb.sqllogictest.everyday.QueryLog;
-import io.massifdb.sqllogictest.fuzz.Comparison.Verdict;
-import io.massifdb.sqllogictest.fuzz.Pair.Finding;
+import io.massifdb.sqllogictest.fuzz.cases.Case;
+import io.massifdb.sqllogictest.fuzz.cases.Choices;
+import io.massifdb.sqllogictest.fuzz.cases.Tree;
+import io.massifdb.sqllogictest.fuzz.compare.Comparison.Verdict;
+import io.massifdb.sqllogictest.fuzz.compare.Server;
+import io.massifdb.sqllogictest.fuzz.cross.CrossCampaign;
+import io.massifdb.sqllogictest.fuzz.dml.DmlComparison;
+import io.massifdb.sqllogictest.fuzz.interleaving.InterleavingCampaign;
+import io.massifdb.sqllogictest.fuzz.interleaving.InterleavingSite;
+import io.massifdb.sqllogictest.fuzz.orm.OrmCampaign;
+import io.massifdb.sqllogictest.fuzz.query.Dialect;
+import io.massifdb.sqllogictest.fuzz.query.Form;
+import io.massifdb.sqllogictest.fuzz.query.FormGenerator;
+import io.massifdb.sqllogictest.fuzz.query.Metamorphosis;
+import io.massifdb.sqllogictest.fuzz.query.Pair;
+import io.massifdb.sqllogictest.fuzz.query.Pair.Finding;
+import io.massifdb.sqllogictest.fuzz.query.QueryGenerator;
+import io.massifdb.sqllogictest.fuzz.query.SchemaGenerator;
+import io.massifdb.sqllogictest.fuzz.query.SelfComparison;
+import io.massifdb.sqllogictest.fuzz.query.Shrinker;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -17,7 +35,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -224,7 +241,7 @@ public final class Fuzz implements Callable<Integer> {
     long start = System.nanoTime();
     for (int batch = firstBatch; run < queries; batch++) {
       if (postgresUrl == null) {
-        try (SelfComparison self = new SelfComparison(new Server(url, properties()))) {
+        try (SelfComparison self = new SelfComparison(new Server(url, Server.properties()))) {
           batch(batch, self);
         }
       } else {
@@ -314,8 +331,8 @@ public final class Fuzz implements Callable<Integer> {
       return CommandLine.ExitCode.USAGE;
     }
     long start = System.nanoTime();
-    try (Server expected = new Server(postgresUrl, properties());
-        Server actual = new Server(url, properties())) {
+    try (Server expected = new Server(postgresUrl, Server.properties());
+        Server actual = new Server(url, Server.properties())) {
       DmlComparison comparison = new DmlComparison(expected, actual, seed, out);
       for (int batch = firstBatch; run < queries; batch++) {
         run += comparison.batch(batch, Math.min(CASES_PER_BATCH, queries - run));
@@ -330,7 +347,9 @@ public final class Fuzz implements Callable<Integer> {
 
   private Pair pair(int batch, String postgres) {
     return new Pair(
-        new Server(postgres, properties()), new Server(url, properties()), timeZone(batch));
+        new Server(postgres, Server.properties()),
+        new Server(url, Server.properties()),
+        timeZone(batch));
   }
 
   private static String timeZone(int batch) {
@@ -362,14 +381,6 @@ public final class Fuzz implements Callable<Integer> {
         out.println("-- the other: " + found.second().text().replace("\n", "\n--   "));
       }
     }
-  }
-
-  static Properties properties() {
-    Properties properties = new Properties();
-    properties.setProperty("preferQueryMode", "simple");
-    properties.setProperty("socketTimeout", "60");
-    properties.setProperty("ApplicationName", "fuzz");
-    return properties;
   }
 
   private void batch(int batch, Pair pair) throws SQLException {

@@ -1,0 +1,150 @@
+package io.massifdb.sqllogictest.fuzz.cross;
+
+import static io.massifdb.sqllogictest.fuzz.compare.CrossDifference.require;
+import static io.massifdb.sqllogictest.fuzz.cross.CrossServers.COPY;
+
+import io.massifdb.sqllogictest.fuzz.compare.CrossDifference;
+import io.massifdb.sqllogictest.fuzz.compare.Outcome;
+import io.massifdb.sqllogictest.fuzz.compare.Server;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+
+/// A database of PostgreSQL that subscribes to all tables of a case in MassifDB.
+///
+/// Its tables have the published columns and the unique and exclusion keys of the source, so a
+/// change that arrives out of order stops it.
+final class CrossSubscriber implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration POLL = Duration.ofMillis(25);
+
+  /// Finds the statements that give a replica identity to the tables without one.
+  static final String IDENTITIES =
+      """
+      SELECT format('ALTER TABLE public.%I REPLICA IDENTITY FULL', relname) FROM pg_class c
+      WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p') AND NOT EXISTS
+        (SELECT FROM pg_index WHERE indrelid = c.oid AND indisprimary AND indimmediate)
+      ORDER BY relname\
+      """;
+
+  /// A row in this table tells the subscriber that it has everything.
+  static final String END_MARK = "CREATE TABLE finished (id int PRIMARY KEY)";
+
+  private static final String PUBLISHED =
+      """
+      WITH published AS MATERIALIZED
+        (SELECT format('public.%I', tablename) AS name FROM pg_publication_tables),
+      columns AS (
+        SELECT name, string_agg(attname, ', ' ORDER BY attnum) AS names,
+          string_agg(attname || ' ' || CASE WHEN typnamespace = 'public'::regnamespace THEN 'text'
+            ELSE format_type(atttypid, atttypmod) END, ', ' ORDER BY attnum) AS definitions
+        FROM published JOIN pg_attribute ON attrelid = name::regclass
+          JOIN pg_type t ON t.oid = atttypid
+        WHERE attnum > 0 AND attgenerated = '' GROUP BY name)
+      """;
+
+  private static final String TABLES =
+      PUBLISHED + "SELECT format('CREATE TABLE %s (%s)', name, definitions) FROM columns";
+
+  private static final String KEYS =
+      PUBLISHED
+          + """
+          SELECT coalesce('ALTER TABLE ' || name || ' ADD ' || pg_get_constraintdef(c.oid),
+            pg_get_indexdef(indexrelid))
+          FROM published JOIN pg_index ON indrelid = name::regclass
+            LEFT JOIN pg_constraint c ON conindid = indexrelid AND contype <> 'f'
+          WHERE (indisunique OR indisexclusion) AND indimmediate\
+          """;
+
+  private static final String QUERIES =
+      PUBLISHED
+          + "SELECT format('SELECT concat(%L, ROW(%s)) FROM %s', name, names, name) FROM columns";
+
+  private final CrossServers servers;
+  private final Server source;
+  private final Server subscriber;
+  private String query = "";
+  private boolean created;
+
+  CrossSubscriber(CrossServers servers, Server source) {
+    this.servers = servers;
+    this.source = source;
+    this.subscriber = servers.postgres().connect(COPY);
+  }
+
+  static String publication(boolean viaRoot) {
+    return "CREATE PUBLICATION fuzz FOR ALL TABLES WITH (publish_via_partition_root = "
+        + viaRoot
+        + ")";
+  }
+
+  /// Creates the tables as PostgreSQL's side of the case has them, and waits for their first copy.
+  void start(Server model) throws CrossDifference {
+    require(servers.postgres().admin(), "CREATE DATABASE " + COPY);
+    created = true;
+    for (String definitions : List.of(TABLES, KEYS)) {
+      require(subscriber, String.join("; ", require(model, definitions)));
+    }
+    query = String.join(" UNION ALL ", require(model, QUERIES));
+    String login =
+        servers.massif().login().entrySet().stream()
+            .map(it -> it.getKey() + "='" + it.getValue().replaceAll("['\\\\]", "\\\\$0") + "'")
+            .collect(Collectors.joining(" "));
+    String subscribe =
+        "CREATE SUBSCRIPTION fuzz CONNECTION '%s dbname=%s' PUBLICATION fuzz WITH (disable_on_error)"
+            .formatted(login.replace("'", "''"), CrossServers.DATABASE);
+    // The statement may hold a password, so the report leaves it out.
+    if (subscriber.run(subscribe) instanceof Outcome.Failure failure) {
+      throw new CrossDifference("CREATE SUBSCRIPTION fails", failure.text());
+    }
+    await("NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate NOT IN ('s', 'r'))");
+  }
+
+  void compare() throws CrossDifference {
+    if (created) {
+      require(source, "INSERT INTO finished VALUES (1)");
+      await("EXISTS (SELECT FROM finished)");
+      CrossDifference.requireEqual(
+          "subscriber's rows",
+          "the source",
+          require(source, query),
+          "the subscriber",
+          require(subscriber, query));
+    }
+  }
+
+  private void await(String condition) throws CrossDifference {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (require(subscriber, "SELECT 1 WHERE " + condition).isEmpty()) {
+      if (require(subscriber, "SELECT 1 FROM pg_subscription WHERE subname = 'fuzz' AND subenabled")
+          .isEmpty()) {
+        throw new CrossDifference("subscriber stops", "PostgreSQL's log has the error.");
+      }
+      if (System.nanoTime() - deadline > 0) {
+        throw new CrossDifference("subscriber lags", "It did not reach: " + condition);
+      }
+      LockSupport.parkNanos(POLL.toNanos());
+    }
+  }
+
+  /// Drops the subscriber that an interrupted run has left. Its publisher may be gone.
+  static void dropAbandoned(CrossServers servers) throws CrossDifference {
+    try (Server abandoned = servers.postgres().connect(COPY)) {
+      abandoned.run("ALTER SUBSCRIPTION fuzz DISABLE");
+      abandoned.run("ALTER SUBSCRIPTION fuzz SET (slot_name = NONE)");
+      abandoned.run("DROP SUBSCRIPTION fuzz");
+    }
+    servers.postgres().drop(COPY);
+  }
+
+  @Override
+  public void close() throws CrossDifference {
+    if (created) {
+      try (subscriber) {
+        require(subscriber, "DROP SUBSCRIPTION IF EXISTS fuzz");
+      }
+      servers.postgres().drop(COPY);
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.massifdb.sqllogictest.fuzz.query;
+
+/** A kind of case that takes a statement of a special shape, or several statements. */
+public enum Form {
+  /** Set-returning functions whose arguments are sub-queries. */
+  SET_FUNCTIONS,
+  /** Searches and changes through GIN and GiST indexes and exclusion constraints. */
+  INVERTED_INDEXES,
+  /** Text search, trigrams, {@code hstore} and {@code ltree}, with and without an index. */
+  SEARCH,
+  /** A query and a change under generated policies. */
+  POLICIES,
+  /** A function with a generated body, and a query that calls it. */
+  ROUTINES,
+  /** A change and a query of a partitioned table. */
+  PARTITIONS,
+  /** Queries over ranges, bit strings, money, boxes and collated strings. */
+  TYPES,
+  /** Whole rows and their expansion, as in {@code (r).*}. */
+  RECORDS,
+  /** Calls of {@code nextval}, which are counted afterwards. */
+  VOLATILE_CALLS,
+  /** Changes of a table with triggers and a deferrable key. */
+  TRIGGERS,
+  /** A view that is read after its tables were altered, renamed or dropped. */
+  VIEWS_AND_DDL
+}
