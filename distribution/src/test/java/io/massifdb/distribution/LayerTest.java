@@ -29,9 +29,24 @@ class LayerTest {
   /// The classes that build the parts of the SQL engine and hand each one what it needs.
   private static final Set<String> WIRING =
       Set.of(
-          "io.massifdb.server.node.Node",
-          "io.massifdb.server.node.SqlPart",
-          "io.massifdb.sqlengine.session.Session");
+          // These build a node, and report on its parts.
+          "Node",
+          "SqlPart",
+          "HealthPart",
+          "NodeGauges",
+          "NodeSystemState",
+          // These hand the services from a node to its sessions.
+          "NodeProcess",
+          "EmbeddedNode",
+          "SqlServer",
+          "SqlConnection",
+          "ViewerSession",
+          "ServerConnection",
+          // These build a session.
+          "Session",
+          "SessionOpening",
+          "SessionWiring",
+          "SessionResources");
 
   static Set<String> modules() {
     return Arrows.modules();
@@ -125,8 +140,8 @@ class LayerTest {
     ProductionClasses.all()
         .get(SqlServices.class)
         .getDirectDependenciesToSelf()
-        .forEach(dependency -> users.add(topLevel(dependency.getOriginClass()).getName()));
-    users.remove(SqlServices.class.getName());
+        .forEach(dependency -> users.add(topLevel(dependency.getOriginClass()).getSimpleName()));
+    users.remove(SqlServices.class.getSimpleName());
     assertThat(users).as("pass the services that a class needs").isSubsetOf(WIRING);
   }
 
@@ -157,6 +172,23 @@ class LayerTest {
       top = top.getEnclosingClass().get();
     }
     return top;
+  }
+
+  @Test
+  void theLayersOfTheSqlEnginePointOneWay() {
+    List<String> layers = List.of("state", "transaction", "execution", "statement", "session");
+    for (int i = 1; i < layers.size(); i++) {
+      noClasses()
+          .that()
+          .resideInAnyPackage(
+              layers.subList(0, i).stream()
+                  .map(layer -> "io.massifdb.sqlengine." + layer + "..")
+                  .toArray(String[]::new))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("io.massifdb.sqlengine." + layers.get(i) + "..")
+          .check(ProductionClasses.all());
+    }
   }
 
   @Test

@@ -90,7 +90,7 @@ final class ServerConnection implements ConnectionHost {
       throw new SqlException(
           SqlState.CANNOT_CONNECT_NOW, "the cluster is not initialised or still starting");
     }
-    LocalBackends backends = running.services().backends().local();
+    LocalBackends backends = running.backends().local();
     int processId = backends.newProcessId();
     Session session =
         new Session(

@@ -147,7 +147,9 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
   private static @Nullable ColumnFact prefix(Expression operand, Expression pattern, Call call) {
     Column column = column(operand, pattern);
     ColumnSpan span =
-        column != null && KeyFacts.isPlainText(column.type()) ? LikePrefixes.span(pattern) : null;
+        column != null && column.type().collation() == null && isText(column.type())
+            ? LikePrefixes.span(pattern)
+            : null;
     return column == null || span == null
         ? null
         : new ColumnFact(column.index(), span, false, call);

@@ -97,7 +97,7 @@ final class ApiRoutes {
   }
 
   private Rights rights() {
-    return viewer.rights(node.services().catalog().latest());
+    return viewer.rights(node.catalog().latest());
   }
 
   private Charts charts() {
@@ -139,7 +139,7 @@ final class ApiRoutes {
   }
 
   private List<String> databases() {
-    return viewer.databases(node.services().catalog().latest());
+    return viewer.databases(node.catalog().latest());
   }
 
   /** For views that show the whole cluster from any database. */
@@ -158,8 +158,7 @@ final class ApiRoutes {
     }
     takeTurn();
     String client = request.client().getAddress().getHostAddress();
-    try (var session =
-        new ViewerSession(node.services(), viewer, database, shared.audit(), client)) {
+    try (var session = new ViewerSession(node, viewer, database, shared.audit(), client)) {
       return question.apply(new SqlAnswers(session));
     } finally {
       shared.sqlTurns().release();

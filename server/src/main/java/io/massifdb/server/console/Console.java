@@ -235,8 +235,7 @@ public final class Console implements AutoCloseable {
         new Standing(
             secure,
             viewer == null ? null : viewer.user(),
-            viewer != null
-                && viewer.rights(viewpoint().services().catalog().latest()).isUnrestricted(),
+            viewer != null && viewer.rights(viewpoint().catalog().latest()).isUnrestricted(),
             demo != null,
             now != null,
             now == null ? null : now.view().self().id().value(),

@@ -111,7 +111,7 @@ public final class EmbeddedCluster implements AutoCloseable {
       nodes.forEach(node -> node.ready().join());
       for (NodeProcess node : nodes) {
         ClusterVersion version = Objects.requireNonNull(node.node()).version();
-        Objects.requireNonNull(node.node()).services().catalog().locks().nothingEarlierArrives();
+        Objects.requireNonNull(node.node()).catalog().locks().nothingEarlierArrives();
         version.finalizeByItself();
         var _ = version.confirmActive(FormatFeature.newest());
       }
@@ -127,7 +127,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     Node node = process.node();
     if (node != null && !node.isInitialised()) {
       try {
-        node.services().catalog().refresh();
+        node.catalog().refresh();
       } catch (RuntimeException _) {
         // The next renewal tries again.
       }

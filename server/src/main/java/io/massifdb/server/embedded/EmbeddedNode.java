@@ -103,7 +103,7 @@ final class EmbeddedNode {
       // One clock, and no operator: a folder that has rested for years still opens.
       node.acceptClock();
       node.version().finalizeByItself();
-      node.services().catalog().locks().nothingEarlierArrives();
+      node.catalog().locks().nothingEarlierArrives();
       sql =
           new SqlServer(
               self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler, null);
@@ -171,7 +171,7 @@ final class EmbeddedNode {
   }
 
   private void catchUp() {
-    node.services().catalog().refresh();
+    node.catalog().refresh();
     node.readSettings();
     synchronized (this) {
       if (!ready) {

@@ -8,7 +8,6 @@ import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.embedded.network.InProcessNetwork;
 import io.massifdb.server.node.Node;
-import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import io.massifdb.sqlengine.state.activity.LocalBackends;
 import java.io.IOException;
@@ -87,7 +86,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     EmbeddedNode run = slot.open(network);
     boolean started = false;
     try {
-      run.node().services().backends().local().forcedConflicts().countDown(commitsToFail);
+      run.node().backends().local().forcedConflicts().countDown(commitsToFail);
       run.node().start();
       started = true;
       return run;
@@ -102,12 +101,12 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     Patience patience = new Patience("start the nodes", START);
     EmbeddedNode first = runs.getFirst();
     Node node = first.node();
-    SqlServices services = node.services();
+
     first.repeat(
         patience,
         () ->
             FirstCatalog.write(
-                services.catalog(), services.transactions(), null, node.version()::activateNewest));
+                node.catalog(), node.transactions(), null, node.version()::activateNewest));
     runs.forEach(run -> run.awaitServing(patience));
   }
 
@@ -299,7 +298,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
 
   @Override
   public boolean isEmpty() {
-    return FirstCatalog.isAllOf(serving().node().services().catalog().latest());
+    return FirstCatalog.isAllOf(serving().node().catalog().latest());
   }
 
   @Override
@@ -310,10 +309,10 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
       heal();
       runs.forEach(run -> run.endSessions(SESSION_END));
       EmbeddedNode first = run(1);
-      SqlServices services = first.node().services();
+      Node node = first.node();
       first.repeat(
           new Patience("reset the database"),
-          () -> FirstCatalog.restore(services.catalog(), services.transactions()));
+          () -> FirstCatalog.restore(node.catalog(), node.transactions()));
     } finally {
       resetting.writeLock().unlock();
     }

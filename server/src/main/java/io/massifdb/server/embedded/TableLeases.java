@@ -17,7 +17,7 @@ public final class TableLeases {
   private final KeySpan span;
 
   public TableLeases(Node node, long table) {
-    CatalogSnapshot catalog = node.services().catalog().latest();
+    CatalogSnapshot catalog = node.catalog().latest();
     this.node = node;
     this.name =
         catalog

@@ -106,7 +106,7 @@ public final class Drain implements AutoCloseable {
       POLL.pause(clock);
       keepsLeases = handOver(drain);
     }
-    await(deadline, () -> worthWaiting.getAsBoolean() && node.services().flows().size() > 0);
+    await(deadline, () -> worthWaiting.getAsBoolean() && node.flows().size() > 0);
     await(after(LAST_MOMENT), () -> worthWaiting.getAsBoolean() && node.isCleaningUp());
     await(movedLeaseNanos + REDIRECTS.toNanos(), worthWaiting);
     if (!goesOn(drain)) {

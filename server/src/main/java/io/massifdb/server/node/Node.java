@@ -18,7 +18,9 @@ import io.massifdb.cluster.repair.Repairs;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.gc.DroppedData;
+import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.store.FirstCatalog;
+import io.massifdb.execution.flow.Flows;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
@@ -34,6 +36,8 @@ import io.massifdb.server.metrics.DiskWatch;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.DefaultIsolation;
+import io.massifdb.sqlengine.state.monitor.ClusterBackends;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -176,6 +180,22 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public SqlServices services() {
     return sql.services;
+  }
+
+  public CatalogStore catalog() {
+    return storage.catalog;
+  }
+
+  public TransactionCoordinator transactions() {
+    return storage.transactions;
+  }
+
+  public ClusterBackends backends() {
+    return sql.services.backends();
+  }
+
+  public Flows flows() {
+    return sql.services.flows();
   }
 
   public NodeId id() {

@@ -59,7 +59,7 @@ final class NodeSystemState implements SystemState {
 
   @Override
   public List<SessionActivity> sessions() {
-    return node.services().backends().activities();
+    return node.backends().activities();
   }
 
   @Override
@@ -107,7 +107,7 @@ final class NodeSystemState implements SystemState {
 
   @Override
   public List<ClusterSettingRow> clusterSettings() {
-    return ClusterSettingCommands.rows(node.services().version(), node.services().settings());
+    return ClusterSettingCommands.rows(node.version(), node.settings());
   }
 
   @Override
@@ -134,7 +134,7 @@ final class NodeSystemState implements SystemState {
     return Optional.of(
         new NodePlacementState(
             node::status,
-            node.services().catalog()::latest,
+            node.catalog()::latest,
             node.placements(),
             () -> node.settings().get(StoreSettings.GC_TTL)));
   }
@@ -160,7 +160,7 @@ final class NodeSystemState implements SystemState {
 
   @Override
   public List<RangeStatus> ranges() {
-    CatalogSnapshot catalog = node.services().catalog().latest();
+    CatalogSnapshot catalog = node.catalog().latest();
     StatusReport report = node.status();
     RangeHealth health = RangeHealth.of(report, node.placements().currentOrDefault());
     return report.ranges().stream().map(range -> status(range, catalog, health)).toList();

@@ -233,6 +233,7 @@ class SecureLoginTest {
     for (String job : List.of("SHOW BACKUPS IN", "BACKUP INTO", "RESTORE FROM LATEST IN")) {
       assertThat(state(() -> run(admin, job + " 'nowhere://key:hush@b'"))).isNotEqualTo("42601");
     }
+    run(admin, "PREPARE hidden AS SET CLUSTER SETTING changes.lag = '300ms'; EXECUTE hidden");
     assertThat(refusal("line\n\"break", "hush", "massif")).isEqualTo("28P01");
     try (Connection spy = nodes.connect("spy", "hush", "massif")) {
       assertThat(state(() -> run(spy, "SELECT 'hush' FROM kept"))).isEqualTo("42501");
@@ -251,6 +252,7 @@ class SecureLoginTest {
             line -> has(line, "transaction", "committed", "\"statements\":1"),
             line -> has(line, "admin", "BACKUP INTO", "failed"),
             line -> has(line, "admin", "RESTORE FROM", "failed"),
+            line -> has(line, "admin", "SET CLUSTER SETTING changes.lag", "executed"),
             line -> has(line, "login_failed", "\"user\":\"line\\u000a\\\"break\"", "28P01"),
             line -> has(line, "login", "\"user\":\"spy\"", "\"client\":\"127.0.0.1\""),
             line -> has(line, "denied", "SELECT '***' FROM kept"),

@@ -291,4 +291,15 @@ class RoutineCallsTest {
       assertFails(connection, "DO 'BEGIN PERFORM array_agg(m) FROM many(5000) m; END'", "53200");
     }
   }
+
+  @Test
+  void aRoutineCannotRunABannedCommandThroughAPreparedStatement() throws SQLException {
+    try (Connection one = CLUSTER.connect(0)) {
+      run(one, "PREPARE ending AS COMMIT", "PREPARE cleaning AS VACUUM");
+      assertThatThrownBy(() -> run(one, "DO $$ BEGIN EXECUTE 'EXECUTE ending'; END $$"))
+          .hasMessageContaining("unsupported transaction command in a routine");
+      assertThatThrownBy(() -> run(one, "DO $$ BEGIN EXECUTE 'EXECUTE cleaning'; END $$"))
+          .hasMessageContaining("VACUUM cannot be executed from a function");
+    }
+  }
 }

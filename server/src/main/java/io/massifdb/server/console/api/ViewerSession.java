@@ -3,8 +3,8 @@ package io.massifdb.server.console.api;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.expression.SqlException;
 import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.server.node.Node;
 import io.massifdb.sqlengine.session.Session;
-import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.audit.AuditLog;
 import io.massifdb.sqlengine.state.audit.SessionAudit;
 import java.util.List;
@@ -27,8 +27,7 @@ public final class ViewerSession implements AutoCloseable {
   /**
    * @throws SqlException if the viewer may not connect to the database
    */
-  public ViewerSession(
-      SqlServices services, Viewer viewer, String database, AuditLog log, String client) {
+  public ViewerSession(Node node, Viewer viewer, String database, AuditLog log, String client) {
     // These win over the defaults of the role and the database.
     Map<String, String> parameters =
         Map.of(
@@ -41,10 +40,15 @@ public final class ViewerSession implements AutoCloseable {
             "client_min_messages", "warning",
             "DateStyle", "ISO",
             "TimeZone", "UTC");
-    int processId = services.backends().local().newProcessId();
+    int processId = node.backends().local().newProcessId();
     session =
         new Session(
-            services.countingIn(UNSEEN), writer, processId, 0, parameters, viewer.authentication());
+            node.services().countingIn(UNSEEN),
+            writer,
+            processId,
+            0,
+            parameters,
+            viewer.authentication());
     audit = session.auditTo(log, client);
   }
 

@@ -36,6 +36,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.Utility.ClusterSettingStatement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,17 @@ public final class CommandRunner {
     }
     var types = new Arguments(new ArrayList<>(statement.parameterTypes()), List.of(), new short[0]);
     return handler(parsed, types, false).columns.get();
+  }
+
+  /// Returns the command that an EXECUTE would run, and any other statement as it is.
+  ParsedStatement executed(ParsedStatement parsed) {
+    Set<String> seen = new HashSet<>();
+    ParsedStatement command = parsed;
+    while (command.statement() instanceof Utility.Execute it && seen.add(it.name())) {
+      ParsedStatement named = prepared.find(it.name()).map(PreparedStatement::parsed).orElse(null);
+      command = named == null || named.statement() instanceof Statement.Planned ? command : named;
+    }
+    return command;
   }
 
   /// Returns the command's name for the error if a routine may not run it, and else null.
@@ -273,7 +285,8 @@ public final class CommandRunner {
   private void execute(Utility.Execute execute, Arguments arguments, boolean describeRows) {
     ParsedStatement command = prepared.execute(execute, arguments, describeRows);
     if (command != null) {
-      run(command.statement(), handler(command, arguments, describeRows));
+      CommandHandler handler = handler(command, arguments, describeRows);
+      transaction.audit().run(command, handler.audit, () -> run(command.statement(), handler));
     }
   }
 

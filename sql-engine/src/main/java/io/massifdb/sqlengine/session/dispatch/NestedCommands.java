@@ -29,7 +29,8 @@ public record NestedCommands(
     SessionUser user)
     implements NestedStatements.Commands {
   @Override
-  public void requireNestable(ParsedStatement parsed) {
+  public void requireNestable(ParsedStatement statement) {
+    ParsedStatement parsed = commands.executed(statement);
     if (parsed.statement() instanceof Utility.TransactionControl) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "unsupported transaction command in a routine");
