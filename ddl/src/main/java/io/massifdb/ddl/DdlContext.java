@@ -237,13 +237,6 @@ public record DdlContext(
     return name.names.getLast();
   }
 
-  /** 1-based position of a name in its statement, 0 if unknown. */
-  static int position(SqlIdentifier name) {
-    return name.getParserPosition().getColumnNum() > 0 && name.getParserPosition().getLineNum() == 1
-        ? name.getParserPosition().getColumnNum()
-        : 0;
-  }
-
   /** The schema in which an object of this name is created. */
   public SchemaDescriptor targetSchema(SqlIdentifier name) {
     List<String> parts = CatalogNames.withoutDatabase(name.names, catalog, databaseId);

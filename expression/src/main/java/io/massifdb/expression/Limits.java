@@ -53,4 +53,9 @@ public final class Limits {
         "Its CTEs and views expand to more than " + COPIED_NODES + " nodes.",
         null);
   }
+
+  /// The same error where no limit can be named.
+  public static SqlException tooDeep() {
+    return new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
+  }
 }

@@ -166,4 +166,9 @@ public final class SqlException extends RuntimeException {
   public @Nullable String context() {
     return context;
   }
+
+  /// An error with the SQLSTATE 22023.
+  public static SqlException invalidParameter(String message) {
+    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
+  }
 }

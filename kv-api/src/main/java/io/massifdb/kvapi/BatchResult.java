@@ -43,4 +43,22 @@ public sealed interface BatchResult {
 
   /** Perhaps executed: the proposal's fate or the connection was lost. */
   record Ambiguous(String message) implements BatchResult {}
+
+  /// The result of a batch of one request.
+  static BatchResult of(Answer answer) {
+    return new Answers(List.of(answer));
+  }
+
+  static BatchResult done() {
+    return of(new Answer.Done());
+  }
+
+  static BatchResult refused(Answer.Reason reason, String message) {
+    return of(new Answer.Refused(reason, message));
+  }
+
+  /// Whether the batch was executed and its first answer is [Answer.Done].
+  default boolean isDone() {
+    return this instanceof Answers result && result.answers().getFirst() instanceof Answer.Done;
+  }
 }

@@ -17,4 +17,9 @@ public record NodeDescriptor(
   public NodeDescriptor in(Locality place) {
     return new NodeDescriptor(id, rpcAddress, sqlAddress, httpAddress, version, place);
   }
+
+  /// The same addresses and version under another number, without a locality.
+  public NodeDescriptor numbered(NodeId number) {
+    return new NodeDescriptor(number, rpcAddress, sqlAddress, httpAddress, version);
+  }
 }

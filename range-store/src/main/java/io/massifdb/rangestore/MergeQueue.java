@@ -172,7 +172,7 @@ final class MergeQueue {
   private static boolean cut(Replica replica, RangeDescriptor range, Key at) {
     return at.equals(range.span().start())
         || at.equals(range.span().end())
-        || UpkeepResults.isDone(execute(replica, range, new Request.Split(at, false)));
+        || execute(replica, range, new Request.Split(at, false)).isDone();
   }
 
   private static void merge(Neighbours pair) {
@@ -180,7 +180,7 @@ final class MergeQueue {
     RangeId right = pair.right().range();
     BatchResult result =
         execute(pair.left(), pair.leftRange(), new Request.Merge(pair.span().start()));
-    if (UpkeepResults.isDone(result)) {
+    if (result.isDone()) {
       LOG.info("merged: left={} right={}", left, right);
     } else {
       LOG.info(

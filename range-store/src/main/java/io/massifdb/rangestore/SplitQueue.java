@@ -274,7 +274,7 @@ final class SplitQueue {
     List<Request> split = List.of(new Request.Split(at, false));
     BatchResult result =
         replica.execute(new BatchRequest(range.id(), range.epoch(), null, split, BUDGET_MILLIS));
-    if (!UpkeepResults.isDone(result)) {
+    if (!result.isDone()) {
       LOG.info("split not done: range={} cause={}", range.id(), UpkeepResults.cause(result));
       return false;
     }

@@ -7,11 +7,6 @@ import io.massifdb.kvapi.BatchResult;
 final class UpkeepResults {
   private UpkeepResults() {}
 
-  static boolean isDone(BatchResult result) {
-    return result instanceof BatchResult.Answers answers
-        && answers.answers().getFirst() instanceof Answer.Done;
-  }
-
   /** Why it is not done, for the log. The result itself may hold keys, which are user data. */
   static String cause(BatchResult result) {
     return switch (result) {

@@ -30,12 +30,6 @@ public record SimulationSettings(
   /** The number under which lossy links, slow disks and drifting clocks can be left out. */
   static final int BACKGROUND = 0;
 
-  /** A seed as it comes: with the workload that it draws. */
-  public static SimulationSettings of(long seed) {
-    return new SimulationSettings(
-        seed, WorkloadKind.of(seed), FAULTS, InjectedBug.NONE, Set.of(), Focus.NONE, null);
-  }
-
   SimulationSettings without(Set<Integer> numbers) {
     return new SimulationSettings(seed, workload, faults, bug, numbers, focus, null);
   }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * are read are kept here and do not appear as records.
  */
 final class ScriptParser {
+  private static final Pattern DURATION =
+      Pattern.compile(
+          "(\\d+(?:\\.\\d+)?)\\s*(ms|millis|milliseconds?|s|sec|seconds?|m|min|minutes?)?");
   private static final String SEPARATOR = "----";
   private static final Pattern RETRY =
       Pattern.compile("\\s+retry\\s+(\\d+)\\s+backoff\\s+(\\S+)\\s*$");
@@ -76,7 +80,7 @@ final class ScriptParser {
       }
       case "control" -> control(line, words);
       case "let" -> let(line, text);
-      case "sleep" -> new ScriptRecord.Sleep(line, Durations.parse(word(line, words, 1)));
+      case "sleep" -> new ScriptRecord.Sleep(line, duration(word(line, words, 1)));
       case "system" -> system(line);
       // Hashes in a script say themselves what they are; the rest has no effect on the outcome.
       case "hash-threshold",
@@ -193,7 +197,7 @@ final class ScriptParser {
     Matcher matcher = RETRY.matcher(text);
     String head = text;
     if (matcher.find()) {
-      Duration backoff = Durations.parse(matcher.group(2));
+      Duration backoff = duration(matcher.group(2));
       retry = new ScriptRecord.Retry(1 + Integer.parseInt(matcher.group(1)), backoff);
       head = text.substring(0, matcher.start());
       words = head.split("\\s+");
@@ -267,5 +271,22 @@ final class ScriptParser {
       throw new ScriptException(line, words[0] + " needs more words");
     }
     return words[index];
+  }
+
+  /** Durations as scripts write them: {@code 500ms}, {@code 5s}, {@code 1m}. */
+  private static Duration duration(String text) throws ScriptException {
+    Matcher matcher = DURATION.matcher(text.strip().toLowerCase(Locale.ROOT));
+    if (!matcher.matches()) {
+      throw new ScriptException("not a duration: " + text);
+    }
+    double number = Double.parseDouble(matcher.group(1));
+    String unit = matcher.group(2) == null ? "s" : matcher.group(2);
+    double millis =
+        switch (unit.startsWith("mil") || unit.equals("ms") ? 'i' : unit.charAt(0)) {
+          case 'i' -> number;
+          case 'm' -> number * 60_000;
+          default -> number * 1_000;
+        };
+    return Duration.ofMillis((long) millis);
   }
 }

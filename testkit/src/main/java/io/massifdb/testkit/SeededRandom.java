@@ -15,10 +15,6 @@ public final class SeededRandom implements RandomSource {
     this.state = seed;
   }
 
-  public long seed() {
-    return seed;
-  }
-
   @Override
   public long nextLong() {
     state += GAMMA;

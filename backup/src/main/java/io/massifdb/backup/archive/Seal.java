@@ -80,10 +80,6 @@ public final class Seal {
     return seal;
   }
 
-  public static boolean isEncrypted(Destination destination, String name) {
-    return Envelope.fetch(destination, name).label().length > 0;
-  }
-
   public boolean isEncrypted() {
     return key.length > 0;
   }

@@ -1,5 +1,7 @@
 package io.massifdb.backup.restore;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import io.massifdb.backup.archive.DataFiles;
 import io.massifdb.backup.archive.Seal;
 import io.massifdb.backup.export.BackupServices;
@@ -27,8 +29,6 @@ import io.massifdb.cluster.job.JobDefinition;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobProgress;
 import io.massifdb.ddl.store.IdCounter;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Timestamp;
@@ -185,21 +185,17 @@ public final class RestoreCommand {
     String into = arguments.secret(statement.options(), INTO);
     if (renamed != null
         && (targets.kind() != BackupTargets.Kind.DATABASES || targets.names().size() > 1)) {
-      throw invalid(NEW_NAME + " is for RESTORE DATABASE with one database");
+      throw invalidParameter(NEW_NAME + " is for RESTORE DATABASE with one database");
     }
     if (renamed != null
         && (renamed.isEmpty()
             || renamed.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX)) {
-      throw invalid(NEW_NAME + " must have 1 to " + NAME_BYTES_MAX + " bytes");
+      throw invalidParameter(NEW_NAME + " must have 1 to " + NAME_BYTES_MAX + " bytes");
     }
     if (into != null && targets.kind() != BackupTargets.Kind.TABLES) {
-      throw invalid(INTO + " is for RESTORE TABLE");
+      throw invalidParameter(INTO + " is for RESTORE TABLE");
     }
     return renamed != null ? renamed : into;
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 
   /** This cluster's clock may be behind the backup's, so only an interval counts from it. */

@@ -1,5 +1,7 @@
 package io.massifdb.backup.schedule;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
@@ -42,7 +44,7 @@ interface Recurrence {
   private static Recurrence every(String text) {
     Duration period = SettingText.readDuration(text);
     if (period.toSeconds() < 1) {
-      throw invalid("the period is less than a second");
+      throw invalidParameter("the period is less than a second");
     }
     long step = period.toMillis();
     return millis -> (millis / step + 1) * step;
@@ -60,7 +62,7 @@ interface Recurrence {
                 "@annually", "0 0 1 1 *")
             .getOrDefault(text, text);
     if (!fields.matches("[0-9a-z*,/ \t-]{9,400}") || fields.split("\\s+").length != 5) {
-      throw invalid("it does not have five fields");
+      throw invalidParameter("it does not have five fields");
     }
     CronParser parser = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
     ExecutionTime times = ExecutionTime.forCron(parser.parse(fields).validate());
@@ -68,12 +70,8 @@ interface Recurrence {
         times
             .nextExecution(
                 Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC))
-            .orElseThrow(() -> invalid("it names no day that exists"))
+            .orElseThrow(() -> invalidParameter("it names no day that exists"))
             .toInstant()
             .toEpochMilli();
-  }
-
-  private static SqlException invalid(String why) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, why);
   }
 }

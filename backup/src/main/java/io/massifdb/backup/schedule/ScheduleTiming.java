@@ -1,7 +1,7 @@
 package io.massifdb.backup.schedule;
 
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
@@ -55,14 +55,14 @@ record ScheduleTiming(Schedule.Timing timing, long firstRunMillis) {
   private static Duration retention(String text, EvaluationContext evaluation) {
     // As an interval, '30' is half a minute.
     if (text.chars().noneMatch(Character::isLetter)) {
-      throw invalid("retention needs a unit, as in '30 days'");
+      throw invalidParameter("retention needs a unit, as in '30 days'");
     }
     Interval interval = (Interval) TextParser.parse(text, SqlType.INTERVAL, evaluation);
     Duration period =
         Duration.ofDays(interval.months() * DAYS_OF_MONTH + interval.days())
             .plus(interval.micros(), ChronoUnit.MICROS);
     if (period.toSeconds() < 1 || period.compareTo(SettingText.DURATION_MAX) > 0) {
-      throw invalid("retention must be between a second and 98 years");
+      throw invalidParameter("retention must be between a second and 98 years");
     }
     return period;
   }
@@ -73,12 +73,8 @@ record ScheduleTiming(Schedule.Timing timing, long firstRunMillis) {
     }
     long millis = (Long) TextParser.parse(text, SqlType.TIMESTAMPTZ, evaluation) / 1000;
     if (millis > nowMillis + SettingText.DURATION_MAX.toMillis()) {
-      throw invalid("first_run is more than 100 years ahead");
+      throw invalidParameter("first_run is more than 100 years ahead");
     }
     return Math.max(millis, nowMillis);
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 }

@@ -23,18 +23,4 @@ public interface FeedScope {
   default List<KeySpan> filledAt(Timestamp commit) {
     return List.of();
   }
-
-  static FeedScope of(List<KeySpan> spans) {
-    return new FeedScope() {
-      @Override
-      public @Nullable KeySpan trigger() {
-        return null;
-      }
-
-      @Override
-      public List<KeySpan> spansAfter(Timestamp at) {
-        return spans;
-      }
-    };
-  }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.changefeed.pgoutput;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.Lexer;
@@ -36,17 +38,17 @@ public record OutputOptions(List<String> publications, boolean binary) {
         case "streaming", "two_phase" -> {
           int needed = name.equals("streaming") ? 2 : 3;
           if (isOn(name, option.getValue()) && version < needed) {
-            throw invalid(
+            throw invalidParameter(
                 "requested proto_version=%d does not support %s, need %d or higher"
                     .formatted(version, name, needed));
           }
         }
-        default -> throw invalid("unrecognized pgoutput option: " + name);
+        default -> throw invalidParameter("unrecognized pgoutput option: " + name);
       }
     }
     String names = options.get("publication_names");
     if (names == null) {
-      throw invalid("publication_names parameter missing");
+      throw invalidParameter("publication_names parameter missing");
     }
     return new OutputOptions(names(names), binary);
   }
@@ -67,7 +69,7 @@ public record OutputOptions(List<String> publications, boolean binary) {
 
   private static int version(String text) {
     if (!text.matches("\\d{1,9}")) {
-      throw invalid("invalid proto_version");
+      throw invalidParameter("invalid proto_version");
     }
     int version = Integer.parseInt(text);
     if (version < 1 || version > VERSION_MAX) {
@@ -90,9 +92,5 @@ public record OutputOptions(List<String> publications, boolean binary) {
       }
     }
     throw new SqlException(SqlState.INVALID_NAME, "invalid publication_names syntax");
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 }

@@ -209,7 +209,7 @@ public final class Membership {
     Identity own = identity.join();
     boolean awaited = awaited(own).stream().anyMatch(founder -> founder.rpcAddress().equals(asker));
     return new ClusterReply.Identified(
-        own.clusterId(), numbered(self, own.self()), own.founders(), awaited);
+        own.clusterId(), self.numbered(own.self()), own.founders(), awaited);
   }
 
   /** Founders that have not been seen since the beginning. */
@@ -222,11 +222,6 @@ public final class Membership {
 
   private KnownCluster known() {
     return service.isDone() ? service.join().known() : knownFile.read();
-  }
-
-  private static NodeDescriptor numbered(NodeDescriptor node, NodeId number) {
-    return new NodeDescriptor(
-        number, node.rpcAddress(), node.sqlAddress(), node.httpAddress(), node.version());
   }
 
   private ClusterReply bootstrap(String clusterId, List<NodeDescriptor> founders) {
@@ -330,7 +325,7 @@ public final class Membership {
           }
           // The list may name a node twice, by a host name and by its address.
           if (founders.stream().noneMatch(other -> other.rpcAddress().equals(node.rpcAddress()))) {
-            founders.add(numbered(node, new NodeId(founders.size() + 1)));
+            founders.add(node.numbered(new NodeId(founders.size() + 1)));
           }
         }
         case ClusterReply.Refused refused -> {

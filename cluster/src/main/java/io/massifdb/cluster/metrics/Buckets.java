@@ -5,26 +5,20 @@ import java.util.Arrays;
 /** The state of a histogram: a count for each bucket, not cumulative. Immutable. */
 public final class Buckets {
   /** Of a histogram that does not exist. */
-  public static final Buckets NONE = new Buckets(new double[0], new long[0], 0);
+  public static final Buckets NONE = new Buckets(new double[0], new long[0]);
 
   private final double[] bounds;
   private final long[] counts;
-  private final double sum;
 
   /**
    * @param bounds the buckets' upper bounds, ascending; the last is infinite
    */
-  public Buckets(double[] bounds, long[] counts, double sum) {
+  public Buckets(double[] bounds, long[] counts) {
     if (bounds.length != counts.length) {
       throw new IllegalArgumentException(bounds.length + " bounds, " + counts.length + " counts");
     }
     this.bounds = bounds.clone();
     this.counts = counts.clone();
-    this.sum = sum;
-  }
-
-  public double sum() {
-    return sum;
   }
 
   public long count() {
@@ -41,7 +35,7 @@ public final class Buckets {
       int found = Arrays.binarySearch(bounds, other.bounds[i]);
       total[Math.min(found >= 0 ? found : -found - 1, total.length - 1)] += other.counts[i];
     }
-    return new Buckets(bounds, total, sum + other.sum);
+    return new Buckets(bounds, total);
   }
 
   /** What was observed since. A count that fell means a restart, and then all of this is new. */
@@ -56,7 +50,7 @@ public final class Buckets {
         return this;
       }
     }
-    return new Buckets(bounds, since, sum - earlier.sum);
+    return new Buckets(bounds, since);
   }
 
   /** Interpolated as by Prometheus' {@code histogram_quantile}; NaN without observations. */

@@ -91,7 +91,7 @@ public final class MetricValues {
     for (int i = counts.length - 1; i > 0; i--) {
       counts[i] -= counts[i - 1];
     }
-    return new Buckets(bounds, counts, sum(histogram + "_sum"));
+    return new Buckets(bounds, counts);
   }
 
   private Stream<Sample> named(String name) {

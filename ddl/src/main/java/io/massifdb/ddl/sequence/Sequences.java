@@ -1,6 +1,7 @@
 package io.massifdb.ddl.sequence;
 
 import static io.massifdb.ddl.DdlContext.last;
+import static io.massifdb.expression.SqlException.invalidParameter;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
@@ -56,7 +57,7 @@ public final class Sequences {
       int columnId,
       DdlContext context) {
     if (!column.type().kind().isInteger()) {
-      throw invalid("identity column type must be smallint, integer, or bigint");
+      throw invalidParameter("identity column type must be smallint, integer, or bigint");
     }
     SequenceOptions options = column.sequence();
     SqlIdentifier given = options == null ? null : options.name();
@@ -139,7 +140,7 @@ public final class Sequences {
     }
     long value = or(options.restartWith(), changed.start());
     if (value < changed.minimum() || value > changed.maximum()) {
-      throw invalid(
+      throw invalidParameter(
           "RESTART value (%d) cannot be %s than %s (%d)"
               .formatted(
                   value,
@@ -192,7 +193,7 @@ public final class Sequences {
       SequenceDescriptor from, SequenceOptions options, @Nullable SqlType type, boolean fresh) {
     long increment = or(options.increment(), from.increment());
     if (increment == 0) {
-      throw invalid("INCREMENT must not be zero");
+      throw invalidParameter("INCREMENT must not be zero");
     }
     boolean ascending = increment > 0;
 
@@ -211,21 +212,24 @@ public final class Sequences {
                 ? highest
                 : type != null && isHighest(from.maximum()) ? highest(type) : from.maximum());
     if (minimum >= maximum) {
-      throw invalid("MINVALUE (%d) must be less than MAXVALUE (%d)".formatted(minimum, maximum));
+      throw invalidParameter(
+          "MINVALUE (%d) must be less than MAXVALUE (%d)".formatted(minimum, maximum));
     }
     if (maximum > highest(type) || minimum < lowest(type)) {
-      throw invalid("MAXVALUE (%d) is out of range for sequence data type".formatted(maximum));
+      throw invalidParameter(
+          "MAXVALUE (%d) is out of range for sequence data type".formatted(maximum));
     }
     long start = or(options.start(), fresh ? (ascending ? minimum : maximum) : from.start());
     if (start < minimum) {
-      throw invalid("START value (%d) cannot be less than MINVALUE (%d)".formatted(start, minimum));
+      throw invalidParameter(
+          "START value (%d) cannot be less than MINVALUE (%d)".formatted(start, minimum));
     }
     if (start > maximum) {
-      throw invalid(
+      throw invalidParameter(
           "START value (%d) cannot be greater than MAXVALUE (%d)".formatted(start, maximum));
     }
     if (or(options.cache(), 1) < 1) {
-      throw invalid("CACHE (" + options.cache() + ") must be greater than zero");
+      throw invalidParameter("CACHE (" + options.cache() + ") must be greater than zero");
     }
     Boolean cycle = options.cycle();
     return new SequenceDescriptor(
@@ -256,7 +260,7 @@ public final class Sequences {
       case INT2 -> Short.MAX_VALUE;
       case INT4 -> Integer.MAX_VALUE;
       case INT8 -> Long.MAX_VALUE;
-      default -> throw invalid("sequence type must be smallint, integer, or bigint");
+      default -> throw invalidParameter("sequence type must be smallint, integer, or bigint");
     };
   }
 
@@ -266,10 +270,6 @@ public final class Sequences {
 
   private static long or(@Nullable Long given, long otherwise) {
     return given == null ? otherwise : given;
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 
   public static SequenceDescriptor renamed(SequenceDescriptor sequence, String name) {

@@ -1,5 +1,7 @@
 package io.massifdb.expression.ignored;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.math.BigDecimal;
@@ -125,7 +127,7 @@ public record PostgresSetting(
         };
     if (!words.contains(word)) {
       throw type.equals("bool")
-          ? refusal("parameter \"" + name + "\" requires a Boolean value")
+          ? invalidParameter("parameter \"" + name + "\" requires a Boolean value")
           : invalid(value);
     }
     return word;
@@ -152,7 +154,7 @@ public record PostgresSetting(
     }
     String upper = domain.get(1).replace("max", whole ? "2147483647" : "1.79769e+308");
     if (number < Double.parseDouble(domain.get(0)) || number > Double.parseDouble(upper)) {
-      throw refusal(
+      throw invalidParameter(
           "%s%s is outside the valid range for parameter \"%s\" (%s .. %s)"
               .formatted(text(number), unit == null ? "" : " " + unit, name, domain.get(0), upper));
     }
@@ -178,10 +180,6 @@ public record PostgresSetting(
   }
 
   private SqlException invalid(String value) {
-    return refusal("invalid value for parameter \"" + name + "\": \"" + value + "\"");
-  }
-
-  private static SqlException refusal(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
+    return invalidParameter("invalid value for parameter \"" + name + "\": \"" + value + "\"");
   }
 }

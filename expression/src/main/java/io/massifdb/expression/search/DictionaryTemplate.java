@@ -1,5 +1,7 @@
 package io.massifdb.expression.search;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.Locale;
@@ -41,7 +43,8 @@ public enum DictionaryTemplate {
   public Dictionary make(long dictionaryOid, String name, Map<String, String> options) {
     for (String given : options.keySet()) {
       if (!parameters.contains(given)) {
-        throw invalid("unrecognized %s dictionary parameter: \"%s\"".formatted(sqlName(), given));
+        throw invalidParameter(
+            "unrecognized %s dictionary parameter: \"%s\"".formatted(sqlName(), given));
       }
     }
     String stopWords = options.getOrDefault("stopwords", "");
@@ -68,7 +71,7 @@ public enum DictionaryTemplate {
   private static String required(String parameter, Map<String, String> options) {
     String value = options.get(parameter);
     if (value == null) {
-      throw invalid("missing " + parameter + " parameter");
+      throw invalidParameter("missing " + parameter + " parameter");
     }
     return value;
   }
@@ -89,10 +92,6 @@ public enum DictionaryTemplate {
           "no Snowball stemmer available for language \"" + written + "\"");
     }
     return language;
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 
   private static SqlException noFile(String file) {

@@ -53,22 +53,6 @@ public final class BatchCodec {
     return parse("batch result", bytes, input -> result(KvProto.BatchResult.parseFrom(input)));
   }
 
-  public static byte[] encode(Request request) {
-    return RequestCodec.toProto(request).toByteArray();
-  }
-
-  public static Request decodeSingleRequest(byte[] bytes) {
-    return parse("request", bytes, input -> RequestCodec.of(KvProto.Request.parseFrom(input)));
-  }
-
-  public static byte[] encode(Answer answer) {
-    return AnswerCodec.toProto(answer).toByteArray();
-  }
-
-  public static Answer decodeAnswer(byte[] bytes) {
-    return parse("answer", bytes, input -> AnswerCodec.of(KvProto.Answer.parseFrom(input)));
-  }
-
   private interface Parser<T> {
     T parse(byte[] bytes) throws InvalidProtocolBufferException;
   }

@@ -78,7 +78,7 @@ public final class SettingText {
     return unit == 0 ? bytes + "B" : (bytes >> (10 * unit)) + "" + "KMGT".charAt(unit - 1) + "iB";
   }
 
-  static boolean readBoolean(String text) {
+  public static boolean readBoolean(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "true", "on", "yes", "1" -> true;
       case "false", "off", "no", "0" -> false;

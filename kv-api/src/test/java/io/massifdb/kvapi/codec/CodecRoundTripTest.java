@@ -10,6 +10,8 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.proto.KvProto;
+import java.io.IOException;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -17,15 +19,19 @@ import org.junit.jupiter.api.Test;
 
 class CodecRoundTripTest {
   @Property(tries = 1_500)
-  void requests(@ForAll long seed, @ForAll @IntRange(max = Samples.REQUEST_CASES - 1) int which) {
+  void requests(@ForAll long seed, @ForAll @IntRange(max = Samples.REQUEST_CASES - 1) int which)
+      throws IOException {
     Request request = new Samples(seed).request(which);
-    same(request, BatchCodec.decodeSingleRequest(BatchCodec.encode(request)));
+    byte[] bytes = RequestCodec.toProto(request).toByteArray();
+    same(request, RequestCodec.of(KvProto.Request.parseFrom(bytes)));
   }
 
   @Property(tries = 1_500)
-  void answers(@ForAll long seed, @ForAll @IntRange(max = Samples.ANSWER_CASES - 1) int which) {
+  void answers(@ForAll long seed, @ForAll @IntRange(max = Samples.ANSWER_CASES - 1) int which)
+      throws IOException {
     Answer answer = new Samples(seed).answer(which);
-    same(answer, BatchCodec.decodeAnswer(BatchCodec.encode(answer)));
+    byte[] bytes = AnswerCodec.toProto(answer).toByteArray();
+    same(answer, AnswerCodec.of(KvProto.Answer.parseFrom(bytes)));
   }
 
   @Property(tries = 300)

@@ -15,6 +15,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
+import io.massifdb.planner.scalar.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +63,7 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
     if (column == null) {
       column = column(right, left);
       bound = left;
-      name = mirrored(name);
+      name = Calls.mirrored(name);
     }
     if (column == null || !(name.equals("=") || KeyCodec.keepsOrder(column.type()))) {
       return null;
@@ -78,16 +79,6 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
           default -> null;
         };
     return span == null ? null : new ColumnFact(column.index(), span, exact, call);
-  }
-
-  private static String mirrored(String name) {
-    return switch (name) {
-      case "<" -> ">";
-      case "<=" -> ">=";
-      case ">" -> "<";
-      case ">=" -> "<=";
-      default -> name;
-    };
   }
 
   private static @Nullable ColumnFact points(

@@ -4,7 +4,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.sqlfrontend.bind.result.CheckKind;
 import java.util.List;
-import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -19,11 +18,6 @@ public record RowCheck(String name, Expression condition, CheckKind kind, @Nulla
   /// @param row makes such a row of a table row
   public record Query(List<Expression> row, PhysicalPlan plan) {
     public static final String ROWS = "new rows";
-  }
-
-  /// The same check over renumbered columns.
-  public RowCheck mapColumns(IntUnaryOperator places) {
-    return map(it -> ExpressionTree.mapColumns(it, places));
   }
 
   /// With what the function makes of the expressions over the table row.

@@ -51,4 +51,15 @@ public final class Calls {
     }
     return castKind(expression, type);
   }
+
+  /// The comparison that says the same with its operands swapped.
+  public static String mirrored(String operator) {
+    return switch (operator) {
+      case "<" -> ">";
+      case "<=" -> ">=";
+      case ">" -> "<";
+      case ">=" -> "<=";
+      default -> operator;
+    };
+  }
 }

@@ -35,7 +35,7 @@ public final class DateBounds {
     }
     Long before = isDate(right) ? bound(left) : null;
     if (before != null) {
-      return simplified(call, mirrored(operator), (Cast) right, before);
+      return simplified(call, Calls.mirrored(operator), (Cast) right, before);
     }
     return expression;
   }
@@ -55,16 +55,6 @@ public final class DateBounds {
             && micros < MICROS_MAX
         ? micros
         : null;
-  }
-
-  private static String mirrored(String operator) {
-    return switch (operator) {
-      case "<" -> ">";
-      case "<=" -> ">=";
-      case ">" -> "<";
-      case ">=" -> "<=";
-      default -> operator;
-    };
   }
 
   private static Expression simplified(Call call, String operator, Cast date, long micros) {

@@ -3,7 +3,6 @@ package io.massifdb.raft.check;
 import io.massifdb.raft.Entry;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -33,10 +32,5 @@ public final class AppliedAgreement {
   /** The entry that members have applied at the index, null if nobody has seen one. */
   public @Nullable Entry entry(long index) {
     return applied.get(index);
-  }
-
-  /** What any member has applied, by index. */
-  public SortedMap<Long, Entry> entries() {
-    return new TreeMap<>(applied);
   }
 }

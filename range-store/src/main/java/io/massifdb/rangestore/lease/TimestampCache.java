@@ -100,15 +100,6 @@ public final class TimestampCache {
     }
   }
 
-  Timestamp lowWater() {
-    lock.lock();
-    try {
-      return lowWater;
-    } finally {
-      lock.unlock();
-    }
-  }
-
   int size() {
     lock.lock();
     try {

@@ -124,12 +124,6 @@ public final class MvccWriter {
   }
 
   /** Removes one version, by its key in the engine. The statistics become an estimate. */
-  public void removeVersion(byte[] engineKey) {
-    addStatistics(RangeStatistics.UNKNOWN);
-    batch.delete(Family.DATA, engineKey);
-  }
-
-  /** The same for a version in the given family. */
   public void removeVersion(Family family, byte[] engineKey) {
     addStatistics(RangeStatistics.UNKNOWN);
     batch.delete(family, engineKey);

@@ -1,10 +1,8 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.replication.ProposalOutcome;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** What a change of the range itself answers when its command's fate is known. */
@@ -23,7 +21,7 @@ final class AdministrativeOutcome {
     return switch (proposal.join()) {
       case ProposalOutcome.Applied applied ->
           applied.result() == null
-              ? new BatchResult.Answers(List.of(new Answer.Done()))
+              ? BatchResult.done()
               : new BatchResult.Unavailable("not changed: " + applied.result());
       case ProposalOutcome.Dropped dropped ->
           new BatchResult.Unavailable("not changed: " + dropped.reason());

@@ -64,7 +64,7 @@ final class ChangeExecution {
     }
     KeySpans settled = intents.clear(query.spans());
     if (settled == null) {
-      return refused(Answer.Reason.DEADLINE, "a transaction is still committing");
+      return BatchResult.refused(Answer.Reason.DEADLINE, "a transaction is still committing");
     }
     ChangePage page = continued(read(tenure, log, query.over(settled)), settled);
     refusal = unfit(tenure);
@@ -81,7 +81,7 @@ final class ChangeExecution {
             .concurrency()
             .acquire(spans.stream().map(LatchSpan::read).toList(), deadline.remaining());
     if (guard == null) {
-      return refused(Answer.Reason.DEADLINE, "the deadline passed before a latch");
+      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed before a latch");
     }
     try {
       spans.forEach(span -> tenure.cache().add(span, query.to(), null));
@@ -96,7 +96,7 @@ final class ChangeExecution {
     if (unfit != null || !query.oldestNeeded().isBefore(replica.state().gcThreshold())) {
       return unfit;
     }
-    return refused(
+    return BatchResult.refused(
         Answer.Reason.TOO_OLD,
         "timestamp " + query.oldestNeeded() + " is below the garbage collection threshold");
   }
@@ -136,9 +136,5 @@ final class ChangeExecution {
     return page.resume() != null
         ? page
         : new ChangePage(page.changes(), new ChangePosition(next, query.to()));
-  }
-
-  private static BatchResult refused(Answer.Reason reason, String message) {
-    return new BatchResult.Answers(List.of(new Answer.Refused(reason, message)));
   }
 }

@@ -9,7 +9,6 @@ import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.state.Applier;
 import io.massifdb.rangestore.state.Command;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -36,10 +35,10 @@ final class CloseExecution {
       return replica.notLeaseholder();
     }
     if (!lock.tryLock()) {
-      return done(); // another reader's command is on its way
+      return BatchResult.done(); // another reader's command is on its way
     }
     try {
-      return isReached(upTo) ? done() : close(upTo, deadline);
+      return isReached(upTo) ? BatchResult.done() : close(upTo, deadline);
     } finally {
       lock.unlock();
     }
@@ -47,14 +46,13 @@ final class CloseExecution {
 
   private BatchResult close(Timestamp upTo, Deadline deadline) throws InterruptedException {
     if (replica.services().closing().draw(deadline.remaining()).isBefore(upTo)) {
-      return new BatchResult.Answers(
-          List.of(new Answer.Refused(Answer.Reason.INVALID, "too recent to be closed")));
+      return BatchResult.refused(Answer.Reason.INVALID, "too recent to be closed");
     }
     long now = replica.services().clock().monotonicNanos();
     if (closedBefore && now - lastNanos < INTERVAL.toNanos()) {
       replica.services().clock().sleep(INTERVAL.minusNanos(now - lastNanos));
       if (isReached(upTo)) {
-        return done();
+        return BatchResult.done();
       }
     }
     closedBefore = true;
@@ -77,9 +75,5 @@ final class CloseExecution {
 
   private boolean isReached(Timestamp upTo) {
     return upTo.compareTo(applier.closed()) <= 0;
-  }
-
-  private static BatchResult done() {
-    return new BatchResult.Answers(List.of(new Answer.Done()));
   }
 }

@@ -7,7 +7,6 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.FinishedTransactions;
 import io.massifdb.rangestore.evaluation.LatchSpans;
-import java.util.List;
 
 /** What a store does when a gateway announces a commit. It waits for nothing. */
 final class CommitAnnouncement {
@@ -26,12 +25,11 @@ final class CommitAnnouncement {
       Replica replica = addressee.host().replicaOf(part.range()).orElse(null);
       all &= replica != null && unlock(replica, part.spanEpoch(), commit.transaction());
     }
-    return new BatchResult.Answers(
-        List.of(
-            all
-                ? new Answer.Done()
-                : new Answer.Refused(
-                    Answer.Reason.LOCK_NOT_AVAILABLE, "some locks may be held elsewhere")));
+    return BatchResult.of(
+        all
+            ? new Answer.Done()
+            : new Answer.Refused(
+                Answer.Reason.LOCK_NOT_AVAILABLE, "some locks may be held elsewhere"));
   }
 
   /** Returns false if a split, a merge or a move of the lease may have taken locks along. */

@@ -4,7 +4,6 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.rangestore.lease.Tenure;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +27,6 @@ final class Confirmation {
     boolean known =
         leads.isDone()
             || replica.services().clock().await(leads, replica.settings().proposalWait());
-    return known && leads.join()
-        ? new BatchResult.Answers(List.of(answer))
-        : replica.notLeaseholder();
+    return known && leads.join() ? BatchResult.of(answer) : replica.notLeaseholder();
   }
 }

@@ -133,6 +133,6 @@ final class IngestExecution {
   }
 
   private static BatchResult answer(Answer answer) {
-    return new BatchResult.Answers(List.of(answer));
+    return BatchResult.of(answer);
   }
 }

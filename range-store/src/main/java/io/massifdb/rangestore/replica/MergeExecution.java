@@ -82,10 +82,8 @@ final class MergeExecution {
     RangeDescriptor left = replica.state().descriptor();
     RangeDescriptor right = replica.host().rightOf(left).orElse(null);
     if (right == null || !MergeFit.fits(left, right)) {
-      return new BatchResult.Answers(
-          List.of(
-              new Answer.Refused(
-                  Answer.Reason.INVALID, "the range has no right neighbour on the same nodes")));
+      return BatchResult.refused(
+          Answer.Reason.INVALID, "the range has no right neighbour on the same nodes");
     }
     if (replica.group().configuration().isJoint()) {
       return new BatchResult.Unavailable("the members of the range change");
@@ -102,10 +100,8 @@ final class MergeExecution {
   }
 
   private static BatchResult historyIsKept() {
-    return new BatchResult.Answers(
-        List.of(
-            new Answer.Refused(
-                Answer.Reason.INVALID, "one range must keep history that the other has given up")));
+    return BatchResult.refused(
+        Answer.Reason.INVALID, "one range must keep history that the other has given up");
   }
 
   private BatchResult merge(Tenure tenure) throws InterruptedException {
@@ -118,7 +114,7 @@ final class MergeExecution {
             replica,
             propose(tenure, new MergeChange.Prepare(right.id(), attempt), RangeStatistics.ZERO),
             deadline);
-    if (!isDone(prepared)) {
+    if (!prepared.isDone()) {
       return prepared;
     }
     BatchResult result;
@@ -127,7 +123,7 @@ final class MergeExecution {
     } catch (TimestampUnavailableException unavailable) {
       result = new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
     }
-    if (!isDone(result)) {
+    if (!result.isDone()) {
       new MergeRecovery(replica, deadline).run();
     }
     return result;
@@ -247,7 +243,7 @@ final class MergeExecution {
     for (int i = 0; i < nodes.size(); i++) {
       boolean came =
           replica.services().clock().await(answers.get(i), until.remaining().plus(NODE_BUDGET));
-      if (!came || !isDone(answers.get(i).join())) {
+      if (!came || !answers.get(i).join().isDone()) {
         return nodes.get(i) + " has not done " + step;
       }
     }
@@ -260,10 +256,5 @@ final class MergeExecution {
         new BatchRequest(
             right.id(), right.epoch(), null, List.of(step(step)), Math.max(1, budget.toMillis()));
     return replica.services().nodes().send(node, request, budget);
-  }
-
-  private static boolean isDone(BatchResult result) {
-    return result instanceof BatchResult.Answers answers
-        && answers.answers().getFirst() instanceof Answer.Done;
   }
 }

@@ -58,7 +58,7 @@ final class MergeRightSide {
     if (replica.wasBusy() && !hasLeaderOfLeftSide()) {
       return refused("the right side is busy");
     }
-    return isThere(state) ? done() : refused("the left side is not here");
+    return isThere(state) ? BatchResult.done() : refused("the left side is not here");
   }
 
   /** A node that serves both sides knows their load, and may want to merge them because of it. */
@@ -88,7 +88,7 @@ final class MergeRightSide {
       POLL.pause(replica.services().clock());
     }
     replica.services().engine().flush();
-    return done();
+    return BatchResult.done();
   }
 
   private boolean isConfirmed() {
@@ -116,7 +116,7 @@ final class MergeRightSide {
       }
       RangeState state = replica.state();
       if (state.merge().equals(new MergeState.Frozen(asked.left(), asked.attempt()))) {
-        return done();
+        return BatchResult.done();
       }
       if (!state.span().start().equals(asked.key()) || replica.group().configuration().isJoint()) {
         return refused("the right side cannot be merged now");
@@ -154,11 +154,7 @@ final class MergeRightSide {
             tenure, replica.state().descriptor().epoch(), writer, Command.Effects.merge(change));
   }
 
-  private static BatchResult done() {
-    return new BatchResult.Answers(List.of(new Answer.Done()));
-  }
-
   private static BatchResult refused(String message) {
-    return new BatchResult.Answers(List.of(new Answer.Refused(Answer.Reason.INVALID, message)));
+    return BatchResult.refused(Answer.Reason.INVALID, message);
   }
 }

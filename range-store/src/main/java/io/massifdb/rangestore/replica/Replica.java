@@ -422,8 +422,7 @@ public final class Replica {
     return switch (upkeep) {
       case Request.Upkeep.CloseTimestamps close -> closing.run(close.upTo(), deadline);
       case Request.Upkeep.ClearSpan clear ->
-          new BatchResult.Answers(
-              List.of(garbage.clear(clear.span(), clear.droppedAt(), clear.hurried())));
+          BatchResult.of(garbage.clear(clear.span(), clear.droppedAt(), clear.hurried()));
       case Request.Upkeep.Merging asked -> new MergeRightSide(this, applier, asked, deadline).run();
       case Request.Upkeep.AnnounceCommit _ -> throw new AssertionError("it needs no lease");
       case Request.Upkeep.Ingest ingest -> new IngestExecution(this, batch, ingest, deadline).run();
@@ -431,7 +430,7 @@ public final class Replica {
           new ChangeExecution(this, batch, read, deadline).run();
       case Request.Upkeep.KeepHistory keep -> historyGuard.keep(batch, keep, deadline);
       case Request.Upkeep.MeasureSpan measure ->
-          new BatchResult.Answers(List.of(Answer.Size.of(size.of(measure.span()))));
+          BatchResult.of(Answer.Size.of(size.of(measure.span())));
       case Request.Upkeep.ReleaseBorder release -> releaseBorder(release, deadline);
       case Request.Upkeep.ChangeVoters change -> changeVoters(change, deadline);
     };
@@ -445,7 +444,7 @@ public final class Replica {
     }
     RangeState state = state();
     if (!state.kept() || !state.span().start().equals(release.at())) {
-      return new BatchResult.Answers(List.of(new Answer.Done()));
+      return BatchResult.done();
     }
     return AdministrativeOutcome.await(
         this,
@@ -460,14 +459,14 @@ public final class Replica {
       return notLeaseholder();
     }
     if (transfer.target().equals(services.node())) {
-      return new BatchResult.Answers(List.of(new Answer.Done()));
+      return BatchResult.done();
     }
     var moved = LeaseTransfer.begin(this, transfer.target());
     if (!services.clock().await(moved, deadline.remaining())) {
       return new BatchResult.Ambiguous("the lease has not moved in time");
     }
     return moved.join()
-        ? new BatchResult.Answers(List.of(new Answer.Done()))
+        ? BatchResult.done()
         : new BatchResult.Unavailable("the lease did not move");
   }
 

@@ -65,7 +65,7 @@ final class SplitExecution {
     Guard guard =
         replica.concurrency().acquire(List.of(LatchSpan.write(KeySpan.ALL)), deadline.remaining());
     if (guard == null) {
-      return refused(Answer.Reason.DEADLINE, "the deadline passed before the latch");
+      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed before the latch");
     }
     CompletableFuture<ProposalOutcome> proposal = null;
     try {
@@ -98,10 +98,10 @@ final class SplitExecution {
     }
     if (at.equals(span.start())) {
       // As after a first request whose answer was lost.
-      return new BatchResult.Answers(List.of(new Answer.Done()));
+      return BatchResult.done();
     }
     return replica.reader().isInsideRow(at)
-        ? refused(Answer.Reason.INVALID, "the split key lies between versions of a row")
+        ? BatchResult.refused(Answer.Reason.INVALID, "the split key lies between versions of a row")
         : null;
   }
 
@@ -136,9 +136,5 @@ final class SplitExecution {
   private BatchResult outcome(CompletableFuture<ProposalOutcome> proposal)
       throws InterruptedException {
     return AdministrativeOutcome.await(replica, proposal, deadline);
-  }
-
-  private static BatchResult refused(Answer.Reason reason, String message) {
-    return new BatchResult.Answers(List.of(new Answer.Refused(reason, message)));
   }
 }

@@ -58,7 +58,7 @@ final class VoterChangeExecution {
         return end;
       }
       if (deadline.hasPassed()) {
-        return refused(Answer.Reason.DEADLINE, "the members of the range still change");
+        return BatchResult.refused(Answer.Reason.DEADLINE, "the members of the range still change");
       }
       POLL.pause(replica.services().clock());
     }
@@ -73,8 +73,8 @@ final class VoterChangeExecution {
   private @Nullable BatchResult step(Tenure tenure) throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     return switch (VoterChange.next(range, request, replica.services().node())) {
-      case VoterChange.Done _ -> new BatchResult.Answers(List.of(new Answer.Done()));
-      case VoterChange.Refused(String reason) -> refused(Answer.Reason.INVALID, reason);
+      case VoterChange.Done _ -> BatchResult.done();
+      case VoterChange.Refused(String reason) -> BatchResult.refused(Answer.Reason.INVALID, reason);
       case VoterChange.HandOver(List<ReplicaDescriptor> candidates) -> handOver(candidates);
       case VoterChange.AddLearners(RangeDescriptor next) -> change(tenure, range, next);
       case VoterChange.Settle(RangeDescriptor next, List<ReplicaDescriptor> learners) ->
@@ -135,7 +135,7 @@ final class VoterChangeExecution {
     } else if (since == null) {
       silence = Deadline.in(replica.services().clock(), SILENCE);
     } else if (since.hasPassed()) {
-      return refused(Answer.Reason.DEADLINE, "a new member does not answer");
+      return BatchResult.refused(Answer.Reason.DEADLINE, "a new member does not answer");
     }
     return null;
   }
@@ -147,9 +147,5 @@ final class VoterChangeExecution {
       return new BatchResult.Unavailable("the lease does not move to " + target);
     }
     return new BatchResult.NotLeaseholder(target, replica.state().descriptor());
-  }
-
-  private static BatchResult refused(Answer.Reason reason, String message) {
-    return new BatchResult.Answers(List.of(new Answer.Refused(reason, message)));
   }
 }

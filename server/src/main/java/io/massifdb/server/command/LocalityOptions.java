@@ -1,7 +1,6 @@
 package io.massifdb.server.command;
 
 import io.massifdb.kvapi.Locality;
-import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The options of {@code start} that say where a node stands. */
@@ -29,20 +28,12 @@ final class LocalityOptions {
    */
   Locality resolve() {
     if (locality.isEmpty()) {
-      checked("--region", () -> new Locality(region, ""));
-      return checked("--zone", () -> new Locality(region, zone));
+      StartCommand.checked("--region", () -> new Locality(region, ""));
+      return StartCommand.checked("--zone", () -> new Locality(region, zone));
     }
     if (!region.isEmpty() || !zone.isEmpty()) {
       throw new IllegalArgumentException("--locality cannot be combined with --region or --zone");
     }
-    return checked("--locality", () -> Locality.parse(locality));
-  }
-
-  private static Locality checked(String option, Supplier<Locality> read) {
-    try {
-      return read.get();
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
-    }
+    return StartCommand.checked("--locality", () -> Locality.parse(locality));
   }
 }

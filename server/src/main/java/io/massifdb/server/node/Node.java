@@ -25,7 +25,6 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.archive.Destinations;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.kvapi.task.Backoff;
@@ -236,10 +235,6 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public NodeDirectory directory() {
     return storage.directory;
-  }
-
-  public Admission admission() {
-    return storage.admission;
   }
 
   public HealthMonitor health() {

@@ -192,13 +192,13 @@ final class NodeRegistry {
         last = Math.max(last, founder.id().value());
         boolean registered = members.stream().anyMatch(node -> node.id().equals(founder.id()));
         if (founder.rpcAddress().equals(candidate.rpcAddress()) && !registered) {
-          return Optional.of(numbered(candidate, founder.id()));
+          return Optional.of(candidate.numbered(founder.id()));
         }
       }
       if (!former.isEmpty() && !isFresh.test(candidate.rpcAddress())) {
         return Optional.empty();
       }
-      NodeDescriptor numbered = numbered(candidate, new NodeId(last + 1));
+      NodeDescriptor numbered = candidate.numbered(new NodeId(last + 1));
       former.forEach(node -> setStanding(node.id(), NodeStanding.RETIRED));
       if (entries.compareAndSet(
           Keys.nodeRegistry(numbered.id()), null, DescriptorCodec.encode(numbered))) {
@@ -206,11 +206,6 @@ final class NodeRegistry {
         return Optional.of(numbered);
       }
     }
-  }
-
-  private static NodeDescriptor numbered(NodeDescriptor node, NodeId number) {
-    return new NodeDescriptor(
-        number, node.rpcAddress(), node.sqlAddress(), node.httpAddress(), node.version());
   }
 
   /** Whatever it was before; every node learns it within seconds, this one now. */

@@ -34,10 +34,6 @@ public final class Context {
     return variables;
   }
 
-  public Prompter prompter() {
-    return prompter;
-  }
-
   public TextLines standardInput() {
     return standardInput;
   }

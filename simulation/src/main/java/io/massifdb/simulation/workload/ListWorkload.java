@@ -2,7 +2,6 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Attempt;
-import io.massifdb.testkit.history.ConsistencyModel;
 import io.massifdb.testkit.history.Fate;
 import io.massifdb.testkit.history.History;
 import java.util.List;
@@ -112,9 +111,5 @@ final class ListWorkload implements Workload {
 
   History history() {
     return histories.history();
-  }
-
-  ConsistencyModel model() {
-    return isolation.model();
   }
 }

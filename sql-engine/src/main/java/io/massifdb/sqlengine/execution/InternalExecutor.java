@@ -9,9 +9,13 @@ import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.access.TransactionAccess;
 import io.massifdb.execution.context.ExecutionContext;
+import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.reference.ReferenceEvents;
 import io.massifdb.execution.trigger.StatementTriggers;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -238,5 +242,18 @@ public final class InternalExecutor {
   private static boolean changesRows(Access access) {
     return access instanceof Access.OnRelation it
         && (it.privilege().equals("update") || it.privilege().equals("delete"));
+  }
+
+  /// The session's context for work that has named no role for stored code, and so must run none.
+  private static final class WithoutRoutines extends ScopedEvaluation {
+    WithoutRoutines(EvaluationContext session) {
+      super(session);
+    }
+
+    @Override
+    public RoutinePort routines() {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "cannot call a routine in this operation");
+    }
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rel.type.RelDataTypeFieldImpl;
-import org.apache.calcite.rel.type.RelDataTypeSystem;
+import org.apache.calcite.rel.type.RelDataTypeSystemImpl;
 import org.apache.calcite.rel.type.RelRecordType;
 import org.apache.calcite.rel.type.StructKind;
 import org.apache.calcite.sql.SqlCollation;
@@ -54,10 +54,6 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
       fields.add(new RelDataTypeFieldImpl(names.get(i), i, types.get(i)));
     }
     return new RelRecordType(kind, fields, nullable);
-  }
-
-  public static RelDataTypeSystem system() {
-    return new TypeSystem();
   }
 
   @SuppressWarnings("EnumOrdinal") // a place in a table
@@ -191,5 +187,22 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
     }
     SqlType common = CommonType.of(scalars);
     return common == null ? null : type(common, nullable);
+  }
+
+  /// PostgreSQL's limits of types.
+  private static final class TypeSystem extends RelDataTypeSystemImpl {
+    @Override
+    public int getMaxPrecision(SqlTypeName typeName) {
+      return switch (typeName) {
+        case DECIMAL -> 1000;
+        case TIME, TIMESTAMP, TIMESTAMP_WITH_LOCAL_TIME_ZONE -> 6;
+        default -> super.getMaxPrecision(typeName);
+      };
+    }
+
+    @Override
+    public int getMaxScale(SqlTypeName typeName) {
+      return typeName == SqlTypeName.DECIMAL ? 1000 : super.getMaxScale(typeName);
+    }
   }
 }

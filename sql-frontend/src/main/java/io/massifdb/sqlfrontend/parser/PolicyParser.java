@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.COMMA;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.LPAREN;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.RPAREN;
@@ -103,7 +104,7 @@ final class PolicyParser {
       } else if (given.getKey().equals("check_option")) {
         check = reset ? TableProperties.CheckOption.NONE : checkOption(given.getValue());
       } else if (!reset) {
-        throw invalid("unrecognized parameter \"" + given.getKey() + "\"");
+        throw invalidParameter("unrecognized parameter \"" + given.getKey() + "\"");
       }
     }
     return new Ddl.AlterAction.SetViewOptions(switches, check);
@@ -125,7 +126,8 @@ final class PolicyParser {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "true", "t", "on", "yes", "y", "1" -> true;
       case "false", "f", "off", "no", "n", "0" -> false;
-      default -> throw invalid("invalid value for boolean option \"" + option + "\": " + value);
+      default ->
+          throw invalidParameter("invalid value for boolean option \"" + option + "\": " + value);
     };
   }
 
@@ -133,12 +135,8 @@ final class PolicyParser {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "local" -> TableProperties.CheckOption.LOCAL;
       case "cascaded" -> TableProperties.CheckOption.CASCADED;
-      default -> throw invalid("invalid value for enum option \"check_option\": " + value);
+      default -> throw invalidParameter("invalid value for enum option \"check_option\": " + value);
     };
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 
   private SqlIdentifier table() throws ParseException {

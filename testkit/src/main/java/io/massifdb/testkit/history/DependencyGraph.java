@@ -62,10 +62,6 @@ final class DependencyGraph {
     return nodes;
   }
 
-  int edges() {
-    return targets.length;
-  }
-
   /** The first edge of a node; its edges end where those of the next node begin. */
   int firstEdge(int node) {
     return first[node];

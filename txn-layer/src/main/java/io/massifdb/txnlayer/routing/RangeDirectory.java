@@ -9,7 +9,6 @@ import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Deadline;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -188,15 +187,5 @@ final class RangeDirectory {
       throw new Unreachable("a directory entry without value at " + entry.key());
     }
     return DescriptorCodec.decodeRange(value);
-  }
-
-  /** For tests: nothing shares a walk now. */
-  List<Key> walking() {
-    lock.lock();
-    try {
-      return List.copyOf(walks.keySet());
-    } finally {
-      lock.unlock();
-    }
   }
 }

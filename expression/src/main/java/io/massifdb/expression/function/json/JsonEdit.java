@@ -1,5 +1,6 @@
 package io.massifdb.expression.function.json;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
 import static io.massifdb.expression.function.Arguments.array;
 import static io.massifdb.expression.function.Arguments.text;
 import static io.massifdb.expression.function.Arguments.truth;
@@ -51,7 +52,7 @@ record JsonEdit(Action action, List<@Nullable Object> path, Object value) {
       case "raise_exception" ->
           throw new SqlException(SqlState.NULL_VALUE_NOT_ALLOWED, "JSON value must not be null");
       default ->
-          throw invalid(
+          throw invalidParameter(
               "null_value_treatment must be \"delete_key\", \"return_target\", \"use_json_null\","
                   + " or \"raise_exception\"");
     };
@@ -60,7 +61,8 @@ record JsonEdit(Action action, List<@Nullable Object> path, Object value) {
   private static String edit(@Nullable Object[] a, Action action) {
     Object root = JsonText.parse(text(a, 0));
     if (!(root instanceof Map || root instanceof List)) {
-      throw invalid("cannot " + (action == Action.DELETE ? "delete" : "set") + " path in scalar");
+      throw invalidParameter(
+          "cannot " + (action == Action.DELETE ? "delete" : "set") + " path in scalar");
     }
     Object value = a.length > 2 && a[2] != null ? JsonText.parse(text(a, 2)) : JsonText.NULL;
     JsonEdit edit = new JsonEdit(action, array(a, 1).values(), value);
@@ -89,7 +91,7 @@ record JsonEdit(Action action, List<@Nullable Object> path, Object value) {
       case DELETE -> object.remove(name);
       case INSERT_BEFORE, INSERT_AFTER -> {
         if (object.put(name, value) != null) {
-          throw invalid("cannot replace existing key")
+          throw invalidParameter("cannot replace existing key")
               .withHint("Try using the function jsonb_set to replace key value.");
         }
       }
@@ -124,9 +126,5 @@ record JsonEdit(Action action, List<@Nullable Object> path, Object value) {
 
   private static SqlException badStep(SqlState state, int depth, String what) {
     return new SqlException(state, "path element at position " + (depth + 1) + " is " + what);
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 }

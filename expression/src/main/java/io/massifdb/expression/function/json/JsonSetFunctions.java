@@ -1,5 +1,6 @@
 package io.massifdb.expression.function.json;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
 import static io.massifdb.expression.function.Arguments.array;
 import static io.massifdb.expression.function.Arguments.text;
 
@@ -75,10 +76,6 @@ public final class JsonSetFunctions {
         .with(Function.Flag.STABLE);
   }
 
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
-  }
-
   /// In the order of the text, without its blanks.
   private static String withoutNulls(String json) {
     Work.checkpoint();
@@ -106,7 +103,7 @@ public final class JsonSetFunctions {
         yield kept;
       }
       case List<?> list -> list.stream().filter(it -> !key.equals(it)).toList();
-      default -> throw invalid("cannot delete from scalar");
+      default -> throw invalidParameter("cannot delete from scalar");
     };
   }
 

@@ -1,10 +1,10 @@
 package io.massifdb.server.command.config;
 
+import io.massifdb.kvapi.settings.SettingText;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -77,21 +77,13 @@ public final class OptionFiller {
     } else if (type == Path.class) {
       return setting.path();
     } else if (type == boolean.class) {
-      return truth(text);
+      return SettingText.readBoolean(text);
     } else if (type == int.class) {
       return integer(text);
     } else if (type == List.class) {
       return list(text);
     }
     throw new AssertionError(option.longestName() + " needs a converter");
-  }
-
-  private static boolean truth(String text) {
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true", "on", "yes", "1" -> true;
-      case "false", "off", "no", "0" -> false;
-      default -> throw new IllegalArgumentException("'" + text + "' is neither true nor false");
-    };
   }
 
   private static int integer(String text) {

@@ -19,7 +19,7 @@ class ChartHistoryTest {
 
   private static NodeFigures after(long statements) {
     Buckets latency =
-        new Buckets(new double[] {0.01, Double.POSITIVE_INFINITY}, new long[] {statements, 0}, 0);
+        new Buckets(new double[] {0.01, Double.POSITIVE_INFINITY}, new long[] {statements, 0});
     return new NodeFigures(statements, 0, 0, 0, latency, 1, 100, 40, 0, 0, 0);
   }
 

@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.execution.nested;
 
 import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -91,7 +92,7 @@ public final class NestedStatements {
             caller, mode == Mode.READ_ONLY, mode == Mode.NON_ATOMIC && nextMayCommit, transaction);
     nextMayCommit = false;
     if (invocation.depth > DEPTH_MAX) {
-      throw tooDeep();
+      throw Limits.tooDeep();
     }
     transaction.ensure();
     current = invocation;
@@ -99,15 +100,11 @@ public final class NestedStatements {
     try (invocation) {
       return executor.plans().naming(Variables.NONE, body);
     } catch (StackOverflowError _) {
-      throw tooDeep();
+      throw Limits.tooDeep();
     } finally {
       current = caller;
       transaction.nesting().setNested(caller != null);
     }
-  }
-
-  private static SqlException tooDeep() {
-    return new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
   }
 
   /** Runs a CALL or DO, whose routine may end transactions if the statement is alone in its own. */

@@ -11,6 +11,7 @@ import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.execution.spill.RowSpool;
+import io.massifdb.expression.Limits;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function.CallSite;
@@ -204,7 +205,7 @@ public final class SessionRoutines implements RoutinePort {
 
   private <T extends @Nullable Object> T within(RoutineDescriptor routine, Supplier<T> work) {
     if (depth >= DEPTH_MAX) {
-      throw tooDeep();
+      throw Limits.tooDeep();
     }
     List<DefaultSetting> settings = settings(routine);
     Supplier<T> set = settings.isEmpty() ? work : () -> session.settings().during(settings, work);
@@ -214,14 +215,10 @@ public final class SessionRoutines implements RoutinePort {
           ? session.user().as(session.user().rights().governing(routine).owner(), set)
           : set.get();
     } catch (StackOverflowError _) {
-      throw tooDeep();
+      throw Limits.tooDeep();
     } finally {
       depth--;
     }
-  }
-
-  private static SqlException tooDeep() {
-    return new SqlException(SqlState.STATEMENT_TOO_COMPLEX, "stack depth limit exceeded");
   }
 
   private static List<DefaultSetting> settings(RoutineDescriptor routine) {

@@ -161,11 +161,6 @@ public final class RunningStatement {
     return NormalizedText.of(executed).id();
   }
 
-  /** The text without constants and comments. Reads the whole text. */
-  public String normalized() {
-    return NormalizedText.of(executed).text();
-  }
-
   public long nanos() {
     return nanos;
   }

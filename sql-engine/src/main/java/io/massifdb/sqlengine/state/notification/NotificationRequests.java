@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.state.notification;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.txnlayer.TransactionLimits;
@@ -53,13 +55,13 @@ public final class NotificationRequests {
 
   private static void check(String channel, String payload) {
     if (channel.isEmpty()) {
-      throw invalid("channel name cannot be empty");
+      throw invalidParameter("channel name cannot be empty");
     }
     if (bytes(channel) > CHANNEL_BYTES_MAX) {
-      throw invalid("channel name too long");
+      throw invalidParameter("channel name too long");
     }
     if (bytes(payload) > PAYLOAD_BYTES_MAX) {
-      throw invalid("payload string too long");
+      throw invalidParameter("payload string too long");
     }
   }
 
@@ -69,10 +71,6 @@ public final class NotificationRequests {
 
   private static int bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 
   public List<Request> all() {

@@ -59,11 +59,6 @@ public final class Interruption {
     }
   }
 
-  /** The running statement's text; empty when none runs. */
-  String activity() {
-    return activity;
-  }
-
   /** Stops the running statement when the limit has passed. */
   public Clock.Timer stopAfter(Timeouts.@Nullable Limit limit) {
     if (limit == null) {

@@ -1,7 +1,8 @@
 package io.massifdb.sqlengine.statement.copy;
 
+import static io.massifdb.sqlengine.statement.copy.CopyLines.malformed;
+
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.codec.BinaryFormat;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
@@ -192,9 +193,5 @@ public final class BinaryCopy implements CopyReader {
     byte[] bytes = new byte[count];
     buffer.get(0, bytes);
     return bytes;
-  }
-
-  private static SqlException malformed(String message) {
-    return new SqlException(SqlState.BAD_COPY_FILE_FORMAT, message);
   }
 }

@@ -285,7 +285,7 @@ final class CopyLines {
     }
   }
 
-  private static SqlException malformed(String message) {
+  static SqlException malformed(String message) {
     return new SqlException(SqlState.BAD_COPY_FILE_FORMAT, message);
   }
 }

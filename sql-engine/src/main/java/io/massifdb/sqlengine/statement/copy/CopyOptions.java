@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.statement.copy;
 
+import static io.massifdb.expression.SqlException.invalidParameter;
+
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.TextEncoding;
@@ -42,7 +44,7 @@ public record CopyOptions(
               SqlState.SYNTAX_ERROR, "cannot specify DELIMITER or NULL in BINARY mode");
         }
       }
-      default -> throw invalid("COPY format \"" + format + "\" not recognized");
+      default -> throw invalidParameter("COPY format \"" + format + "\" not recognized");
     }
     boolean csv = format.equals("csv");
     for (String name : given.keySet()) {
@@ -86,13 +88,13 @@ public record CopyOptions(
   private static void requireUnambiguous(
       boolean csv, char delimiter, char quote, String nullString) {
     if (nullString.contains("\n") || nullString.contains("\r")) {
-      throw invalid("COPY null representation cannot use newline or carriage return");
+      throw invalidParameter("COPY null representation cannot use newline or carriage return");
     }
     if (!csv && "\\.abcdefghijklmnopqrstuvwxyz0123456789".indexOf(delimiter) >= 0) {
-      throw invalid("COPY delimiter cannot be \"" + delimiter + "\"");
+      throw invalidParameter("COPY delimiter cannot be \"" + delimiter + "\"");
     }
     if (csv && delimiter == quote) {
-      throw invalid("COPY delimiter and quote must be different");
+      throw invalidParameter("COPY delimiter and quote must be different");
     }
     if (nullString.indexOf(delimiter) >= 0) {
       throw new SqlException(
@@ -149,12 +151,8 @@ public record CopyOptions(
           "COPY " + option + " must be a single one-byte character");
     }
     if (text.equals("\n") || text.equals("\r")) {
-      throw invalid("COPY " + option + " cannot be newline or carriage return");
+      throw invalidParameter("COPY " + option + " cannot be newline or carriage return");
     }
     return text.charAt(0);
-  }
-
-  private static SqlException invalid(String message) {
-    return new SqlException(SqlState.INVALID_PARAMETER_VALUE, message);
   }
 }

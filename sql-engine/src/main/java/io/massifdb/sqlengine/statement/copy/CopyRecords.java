@@ -1,7 +1,6 @@
 package io.massifdb.sqlengine.statement.copy;
 
 import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.datatype.TextParser;
 import io.massifdb.expression.type.SqlType;
@@ -48,7 +47,7 @@ public final class CopyRecords implements CopyReader {
     lines.endInput();
     readLines();
     if (headerDue && options.matchHeader()) {
-      throw target.atLine(malformed("missing header line"), 1, null);
+      throw target.atLine(CopyLines.malformed("missing header line"), 1, null);
     }
   }
 
@@ -142,10 +141,6 @@ public final class CopyRecords implements CopyReader {
   }
 
   private SqlException malformed(String message, String line) {
-    return target.atLine(malformed(message), lines.number(), line);
-  }
-
-  private static SqlException malformed(String message) {
-    return new SqlException(SqlState.BAD_COPY_FILE_FORMAT, message);
+    return target.atLine(CopyLines.malformed(message), lines.number(), line);
   }
 }

@@ -65,10 +65,6 @@ final class Returning {
     joined.addAll(read);
   }
 
-  Returning(List<Target> targets, DmlTarget target, @Nullable Source others, Scope scope) {
-    this(targets, target, others, ReturnedXmax.NONE, scope);
-  }
-
   /// What it reads of other tables, which the statement's query must deliver last.
   List<Column> joined() {
     return joined;

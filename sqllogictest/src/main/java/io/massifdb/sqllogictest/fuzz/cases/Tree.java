@@ -65,4 +65,8 @@ public sealed interface Tree {
       }
     }
   }
+
+  static Tree sql(Object... parts) {
+    return node("", parts);
+  }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
+import static io.massifdb.sqllogictest.fuzz.cases.Tree.sql;
+
 import io.massifdb.sqllogictest.fuzz.cases.Case;
 import io.massifdb.sqllogictest.fuzz.cases.Choices;
 import io.massifdb.sqllogictest.fuzz.cases.Tree;
@@ -67,10 +69,6 @@ public final class FormGenerator {
         false,
         queries.twins(),
         false);
-  }
-
-  private static Tree sql(Object... parts) {
-    return Tree.node("", parts);
   }
 
   private Tree from() {

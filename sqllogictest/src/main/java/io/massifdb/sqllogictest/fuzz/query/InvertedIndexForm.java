@@ -1,5 +1,7 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
+import static io.massifdb.sqllogictest.fuzz.cases.Tree.sql;
+
 import io.massifdb.sqllogictest.fuzz.cases.Choices;
 import io.massifdb.sqllogictest.fuzz.cases.Tree;
 import java.util.ArrayList;
@@ -146,9 +148,5 @@ final class InvertedIndexForm {
         : "10.%d.0.%d/%d"
             .formatted(
                 choices.any(0, 1, 128, 255), choices.below(2), choices.any(0, 8, 9, 16, 31, 32));
-  }
-
-  private static Tree sql(Object... parts) {
-    return Tree.node("", parts);
   }
 }

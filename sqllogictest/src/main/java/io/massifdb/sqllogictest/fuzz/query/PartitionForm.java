@@ -1,5 +1,7 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
+import static io.massifdb.sqllogictest.fuzz.cases.Tree.sql;
+
 import io.massifdb.sqllogictest.fuzz.cases.Choices;
 import io.massifdb.sqllogictest.fuzz.cases.Tree;
 import io.massifdb.sqllogictest.fuzz.cases.ValueType;
@@ -113,9 +115,5 @@ final class PartitionForm {
       default ->
           sql("(", condition(depth - 1), choices.any(" AND ", " OR "), condition(depth - 1), ")");
     };
-  }
-
-  private static Tree sql(Object... parts) {
-    return Tree.node("", parts);
   }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
+import static io.massifdb.sqllogictest.fuzz.cases.Tree.sql;
+
 import io.massifdb.sqllogictest.fuzz.cases.Choices;
 import io.massifdb.sqllogictest.fuzz.cases.Tree;
 import io.massifdb.sqllogictest.fuzz.query.Scope.Column;
@@ -53,9 +55,5 @@ final class PolicyForm {
             .map(it -> new Column("guarded." + it.name(), it.type(), true))
             .toList();
     return queries.expressions().condition(Scope.of(columns, List.of()), 2);
-  }
-
-  private static Tree sql(Object... parts) {
-    return Tree.node("", parts);
   }
 }

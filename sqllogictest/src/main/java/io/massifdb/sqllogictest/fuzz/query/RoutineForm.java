@@ -1,5 +1,7 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
+import static io.massifdb.sqllogictest.fuzz.cases.Tree.sql;
+
 import io.massifdb.sqllogictest.fuzz.cases.Choices;
 import io.massifdb.sqllogictest.fuzz.cases.Tree;
 import io.massifdb.sqllogictest.fuzz.cases.ValueType;
@@ -109,9 +111,5 @@ final class RoutineForm {
       arguments.add(sql(name, queries.expressions().value(type, row, 1)));
     }
     return sql("made(", Tree.list(", ", arguments), ")");
-  }
-
-  private static Tree sql(Object... parts) {
-    return Tree.node("", parts);
   }
 }

@@ -1,5 +1,7 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
+import static io.massifdb.sqllogictest.fuzz.cases.Tree.sql;
+
 import io.massifdb.sqllogictest.fuzz.cases.Choices;
 import io.massifdb.sqllogictest.fuzz.cases.Tree;
 import java.util.ArrayList;
@@ -232,9 +234,5 @@ final class SearchForm {
     return Stream.generate(parts)
         .limit(choices.below(below))
         .collect(Collectors.joining(separator));
-  }
-
-  private static Tree sql(Object... parts) {
-    return Tree.node("", parts);
   }
 }
