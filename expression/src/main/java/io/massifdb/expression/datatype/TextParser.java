@@ -6,6 +6,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.memory.Headroom;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.admission.Work;
 
 /// PostgreSQL's input routines: text to datum, with the modifiers of the type applied as in an
@@ -19,6 +20,9 @@ public final class TextParser {
 
   /// Throws 22P02, 22003, 22007, 22008 as PostgreSQL.
   public static Object parse(String text, SqlType type, EvaluationContext context) {
+    if (type.kind() == TypeKind.TEXT && text.length() <= SHORT_LENGTH) {
+      return text; // the most frequent case, without a call through the interface
+    }
     String checked = text.length() > SHORT_LENGTH ? checkedLength(text, type) : text;
     return DataTypes.fit(DataTypes.of(type.kind()).parse(checked, type, context), type, false);
   }
