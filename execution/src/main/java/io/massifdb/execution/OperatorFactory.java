@@ -9,7 +9,6 @@ import io.massifdb.execution.operator.FunctionScanOperator;
 import io.massifdb.execution.operator.GivenRows;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.OperatorBuilder;
-import io.massifdb.execution.operator.ProjectSetOperator;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.operator.ValuesOperator;
@@ -79,7 +78,6 @@ import io.massifdb.planner.plan.PhysicalPlan.MergeJoin;
 import io.massifdb.planner.plan.PhysicalPlan.NestedLoopJoin;
 import io.massifdb.planner.plan.PhysicalPlan.PartialAggregate;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
-import io.massifdb.planner.plan.PhysicalPlan.ProjectSet;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
@@ -184,7 +182,6 @@ public final class OperatorFactory implements OperatorBuilder {
       case Values values -> new ValuesOperator(values, batchRows(plan), scope, context.parts());
 
       case Compute compute -> new ComputeOperator(compute, input(compute), scope, context.parts());
-      case ProjectSet project -> new ProjectSetOperator(project, create(project.input()), scope);
       case Aggregate aggregate ->
           incremental(aggregate, input -> new AggregateOperator(aggregate, input, context));
       case PartialAggregate(var _, IndexScan scan, var aggregation) ->

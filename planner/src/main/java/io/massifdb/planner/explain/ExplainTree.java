@@ -26,7 +26,6 @@ import io.massifdb.planner.plan.PhysicalPlan.MergeJoin;
 import io.massifdb.planner.plan.PhysicalPlan.NestedLoopJoin;
 import io.massifdb.planner.plan.PhysicalPlan.PartialAggregate;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
-import io.massifdb.planner.plan.PhysicalPlan.ProjectSet;
 import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import io.massifdb.planner.plan.PhysicalPlan.SetOperation;
 import io.massifdb.planner.plan.PhysicalPlan.Sort;
@@ -109,7 +108,6 @@ final class ExplainTree {
       case FunctionScan scan -> "Function Scan on " + RoutineFunctions.shownName(scan.function());
       case Values values -> values.rows().isEmpty() ? "Empty Result" : "Values Scan";
       case Compute compute -> compute.projections() == null ? "Filter" : "Project";
-      case ProjectSet _ -> "ProjectSet";
       case Aggregate aggregate when !aggregate.presorted().isEmpty() ->
           aggregate.calls().isEmpty() ? "Streaming Distinct" : "Streaming Aggregate";
       case Aggregate aggregate ->

@@ -239,16 +239,6 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// For each input row, the rows that a set-returning function gives for it, beside the input's
-  /// columns: a function in a select list. Several functions run in step; the shorter end in NULL.
-  record ProjectSet(List<OutputColumn> columns, PhysicalPlan input, List<Expression.Call> functions)
-      implements Unary {
-    public ProjectSet {
-      columns = List.copyOf(columns);
-      functions = List.copyOf(functions);
-    }
-  }
-
   /// Groups and aggregates. Output: the columns of `groups`, then one for each call. Without group
   /// columns there is exactly one group, also when there is no input.
   ///

@@ -82,7 +82,6 @@ public final class CursorRows {
   private static boolean joins(PhysicalPlan plan) {
     return plan instanceof PhysicalPlan.Binary
         || plan instanceof PhysicalPlan.LookupJoin
-        || plan instanceof PhysicalPlan.ProjectSet
         || Each.any(plan.children(), CursorRows::joins);
   }
 
