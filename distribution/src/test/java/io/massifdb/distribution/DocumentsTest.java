@@ -59,7 +59,13 @@ class DocumentsTest {
     Set<String> known = declaredTypes();
     List<String> wrong = new ArrayList<>();
     for (String document :
-        List.of("ARCHITECTURE.md", "CONTRIBUTING.md", "docs/glossary.md", "docs/internals.md", "docs/testing.md", "docs/transactions/protocol.md")) {
+        List.of(
+            "ARCHITECTURE.md",
+            "CONTRIBUTING.md",
+            "docs/glossary.md",
+            "docs/internals.md",
+            "docs/testing.md",
+            "docs/transactions/protocol.md")) {
       Path file = Repository.root().resolve(document);
       if (Files.isRegularFile(file)) {
         typesIn(file).stream()

@@ -192,10 +192,6 @@ public sealed interface Utility extends Statement {
 
   /// CALL of a procedure.
   record Call(Expr.Call procedure) implements Utility, QueryHolder {
-    /// A query that runs it. Its one row has the outputs, or a value of type void.
-    public Query asQuery() {
-      return ProcedureQueries.of(procedure, Expr.Call.Flag.PROCEDURE);
-    }
 
     /// A query whose one row has the procedure's id, a NULL of its result's type, and its inputs.
     public Query argumentsQuery() {

@@ -221,7 +221,7 @@ final class TransactionState {
     } catch (RoutingUnavailableException e) {
       failIfCancelled();
       throw new TransactionUnavailableException(
-          "the timestamp oracle cannot be reached: " + e.getMessage());
+          "the range of a key cannot be found: " + e.getMessage());
     }
   }
 

@@ -48,12 +48,12 @@ public record NestedCommands(
 
   @Override
   public void run(ParsedStatement parsed, Arguments arguments) {
-    String lasting = user.isRestricted() ? lastingEffect(parsed.statement()) : null;
+    Statement statement = commands.executed(parsed).statement();
+    String lasting = user.isRestricted() ? lastingEffect(statement) : null;
     if (lasting != null) {
       throw OwnerWork.refused(lasting);
     }
-    if (parsed.statement() instanceof Utility.Prepare
-        || parsed.statement() instanceof Utility.Deallocate) {
+    if (statement instanceof Utility.Prepare || statement instanceof Utility.Deallocate) {
       round.giveUp();
       transaction.nesting().neverRepeat(); // a rollback would not take it back
     }

@@ -240,8 +240,11 @@ public final class DdlCommit {
         resumed = true;
         return runSteps(run);
       } catch (RuntimeException e) {
-        // A job that is paused or reverts must not keep writers waiting.
-        keepTableLocks(false);
+        // A paused or cancelled job must not keep writers waiting. After a failure they wait until
+        // the index is gone, or a unique one could refuse their rows.
+        if (run.isStopped()) {
+          keepTableLocks(false);
+        }
         throw e;
       }
     }
